@@ -5,6 +5,7 @@ import { type BrokerPod, listServingBrokers, type RemovedBrokers } from "../kafk
 import { listBrokerSets } from "../kafka/brokers/pools.ts";
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
 import { certificateDnsNames } from "../kafka/security/tls.ts";
+import { hasControllerStatefulSet, stackLabels } from "./allNodeSets.ts";
 import { clientCaObjects } from "./certificates/clientCas.ts";
 import { nodeCertificateObjectsAndRefs } from "./certificates/objects.ts";
 import {
@@ -13,7 +14,6 @@ import {
   nodeCertificateExternalHosts,
 } from "./externalAccess/certificate.ts";
 import { listExternalListeners } from "./externalAccess/externalListeners.ts";
-import { hasControllerStatefulSet, stackLabels } from "./nodeSets.ts";
 import type { Settings } from "./settings.ts";
 import type { Labels } from "./shared/labels.ts";
 import type { PlatformObject } from "./shared/objects.ts";

@@ -1,8 +1,8 @@
 /** The dependencies that several rows of the table of components have in common. */
 
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
+import { hasControllerStatefulSet } from "./allNodeSets.ts";
 import type { PlatformContext } from "./context.ts";
-import { hasControllerStatefulSet } from "./nodeSets.ts";
 import type { Settings } from "./settings.ts";
 import { selfServiceTeams } from "./teams/settingsView.ts";
 

@@ -1,9 +1,9 @@
 /** Describes on which Kubernetes nodes, and in which zones, the brokers, controllers and ZooKeeper members may run. */
 import { listBrokerPools, ZONE_LABEL } from "../kafka/brokers/pools.ts";
+import { listStatefulNodeSets, type StatefulNodeSet } from "./nodeCounts.ts";
 import type { Settings } from "./settings.ts";
 import type { NodeSelection, SchedulingSettings } from "./shared/pod.ts";
 import { type ZoneLimit, zoneLimitFor } from "./shared/scheduling/zoneLimit.ts";
-import { listStatefulNodeSets, type StatefulNodeSet } from "./statefulNodes.ts";
 
 /** The labels whose value is the name of a Kubernetes node's zone. The CSI drivers of AWS, Google and Azure add their own. */
 export const ZONE_NAME_LABELS: readonly string[] = [

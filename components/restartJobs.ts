@@ -5,7 +5,7 @@
 import { countBrokers, removesBrokers } from "../kafka/brokers/ids.ts";
 import { hasListenerSecrets } from "../kafka/security/listenerCertificates.ts";
 import type { PlatformContext } from "./context.ts";
-import { describePodSets } from "./podSets.ts";
+import { describePodSets } from "./podTemplates.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
 import type { DeployedNodeSet, PodSetWork } from "./rollout/job/restart/outdated.ts";
 import { listNextHosts } from "./rollout/listenerHosts.ts";

@@ -38,6 +38,6 @@ if (words[0] === "--version") {
   // These commands have their own linked files, and never load the SDK.
   const isCheck = words[0] === "check" || words[0] === "explain";
   if (!needsFewModules && !isCheck) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
-  const { runCommandLine } = await (needsFewModules ? load : loadLinked)("deploy/cli/main", isCheck ? "check-" : "");
+  const { runCommandLine } = await (needsFewModules ? load : loadLinked)("cli/main", isCheck ? "check-" : "");
   await runCommandLine(words);
 }

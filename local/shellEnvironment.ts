@@ -59,7 +59,7 @@ export async function buildShellEnvironment(
 }
 
 /**
- * Writes a script named `pulumi` that lets deploy/start/plainPulumi.ts adjust a command and then runs the real CLI.
+ * Writes a script named `pulumi` that lets cli/start/plainPulumi.ts adjust a command and then runs the real CLI.
  * Variables alone cannot do this, because each stack needs its own `--config-file`. Without that flag, Pulumi would
  * write the local passphrase's salt into the checkout's stack file, where it breaks the stack on every other backend.
  * @returns the script's folder

@@ -4,7 +4,8 @@ import { platformAccess } from "../components/access.ts";
 import { applyPodAdditions } from "../components/additions/objects.ts";
 import { agentArguments } from "../components/agent/index.ts";
 import { agentRuntime } from "../components/agent/objects.ts";
-import { brokerAddresses } from "../components/brokers/nodeSets.ts";
+import { stackLabels } from "../components/allNodeSets.ts";
+import { brokerAddresses } from "../components/brokers/roles.ts";
 import type { PlatformContext, RolloutState } from "../components/context.ts";
 import type { ComponentDefinition } from "../components/definition.ts";
 import {
@@ -14,7 +15,6 @@ import {
   enabledComponentUsers,
   unusedComponentUsers,
 } from "../components/enabled.ts";
-import { stackLabels } from "../components/nodeSets.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
 import { memoize } from "../components/shared/memoize.ts";

@@ -52,10 +52,10 @@ clouds/repair:
 clouds/routes:
   class: rotation
   folders: [components/externalAccess, components/repair, deploy/cluster, stacks/clusterCheck]
-  last: {passed: 8, seconds: 182, date: 2027-01-01, commit: "6c7597d1"}
+  last: {passed: 8, seconds: 181, date: 2027-01-02, commit: "403812b6"}
 clouds/updateStrategy:
   class: rotation
-  folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
+  folders: [components/brokers/statefulSet.ts, components/shared/statefulSets.ts]
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
@@ -94,7 +94,7 @@ cluster/certManagerWebhook:
   last: {passed: 2, seconds: 3, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/copies:
   class: rotation
-  folders: [components/topics, components/balance, components/rollout/job/planner, components/rollout/job/reassign]
+  folders: [components/topics, components/balance, components/rollout/job/planner, components/rollout/job/reassign, kafka/admin]
   last: {passed: 4, seconds: 38, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/formerControllers:
   class: rotation
@@ -118,7 +118,7 @@ cluster/networkPolicies:
   last: {passed: 12, seconds: 62, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/plaintext/:
   class: rotation
-  folders: [components/brokers, components/rollout, components/topics, components/verify, components/externalAccess, components/benchmark, deploy/status, kafka/client, deploy/import]
+  folders: [components/brokers, components/rollout, components/topics, components/verify, components/externalAccess, components/benchmark, deploy/status, kafka/client, cli/import]
   last: {passed: 36, seconds: 457, date: 2026-12-31, commit: 0dbe782d}
 cluster/readLogins:
   class: rotation
@@ -126,7 +126,7 @@ cluster/readLogins:
   last: {passed: 2, seconds: 4, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/reassign:
   class: rotation
-  folders: [components/rollout/job, components/balance]
+  folders: [components/rollout/job, components/balance, kafka/admin]
   last: {passed: 8, seconds: 40, date: 2027-01-02, commit: "b025db6f"}
 cluster/renderedScram:
   class: rotation
@@ -134,7 +134,7 @@ cluster/renderedScram:
   last: {passed: 19, seconds: 40, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/replicaSafety:
   class: rotation
-  folders: [components/rollout/job/reassign, components/tieredStorage]
+  folders: [components/rollout/job/reassign, components/tieredStorage, kafka/admin]
   last: {passed: 5, seconds: 35, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/rights:
   class: rotation
@@ -162,7 +162,7 @@ cluster/teamLosses:
   last: {passed: 6, seconds: 18, date: 2027-01-02, commit: "b025db6f"}
 cluster/throttledMove:
   class: rotation
-  folders: [components/rollout/job/reassign]
+  folders: [components/rollout/job/reassign, kafka/admin]
 cluster/tokens:
   class: rotation
   folders: [components/brokers/subjects, components/brokers/job, kafka/security]
@@ -189,10 +189,10 @@ endurance/alerts:
 endurance/anonymousListener:
   class: rotation
   folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
-  last: {passed: 9, seconds: 226, date: 2027-01-02, commit: "6e15b986"}
+  last: {passed: 9, seconds: 239, date: 2027-01-02, commit: "403812b6"}
 endurance/archive:
   class: rotation
-  folders: [components/backup/job/archive, deploy/backup]
+  folders: [components/backup/job/archive, cli/backup]
   last: {passed: 2, seconds: 223, date: 2026-12-29, commit: "36f88d6c"}
 endurance/assignedUser:
   class: rotation
@@ -204,11 +204,11 @@ endurance/authority:
   last: {passed: 2, seconds: 436, date: 2027-01-01, commit: acd08f9b}
 endurance/backup:
   class: rotation
-  folders: [components/backup, deploy/backup]
+  folders: [components/backup, cli/backup]
   last: {passed: 4, seconds: 243, date: 2027-01-01, commit: "892bd957"}
 endurance/balance:
   class: rotation
-  folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts]
+  folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts, kafka/admin]
   last: {passed: 5, seconds: 240, date: 2027-01-01, commit: d0a26056}
 endurance/broughtBack:
   class: rotation
@@ -224,7 +224,7 @@ endurance/certificateUsers:
   last: {passed: 10, seconds: 137, date: 2027-01-01, commit: cda4fe10}
 endurance/changeOver:
   class: rotation
-  folders: [components/mirrorMaker, deploy/disasterRecovery]
+  folders: [components/mirrorMaker, cli/disasterRecovery]
   last: {passed: 3, seconds: 356, date: 2026-12-29, commit: "e0422859"}
 endurance/changeOverRoles:
   class: rotation
@@ -240,7 +240,7 @@ endurance/clientCertificates:
   last: {passed: 7, seconds: 131, date: 2027-01-01, commit: 0eb1a956}
 endurance/commandLine:
   class: rotation
-  folders: [deploy/cli, deploy/commands, deploy/init]
+  folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]
   last: {passed: 4, seconds: 174, date: 2027-01-02, commit: "166bccd8"}
 endurance/connect:
   class: rotation
@@ -249,7 +249,7 @@ endurance/connect:
 endurance/connectAuthentication:
   class: rotation
   folders: [components/connect, components/verify, deploy/cluster/restart, local/build/images]
-  last: {passed: 5, seconds: 156, date: 2027-01-01, commit: "6c7597d1"}
+  last: {passed: 5, seconds: 149, date: 2027-01-02, commit: "403812b6"}
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
@@ -268,7 +268,7 @@ endurance/dataLoss:
   last: {passed: 4, seconds: 200, date: 2026-12-31, commit: "c64ad516"}
 endurance/dayOne:
   class: rotation
-  folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next, components/rollout/job/restart]
+  folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
   last: {passed: 8, seconds: 269, date: 2027-01-01, commit: "916c93e9"}
 endurance/deployService:
   class: rotation
@@ -276,15 +276,15 @@ endurance/deployService:
   last: {passed: 12, seconds: 267, date: 2027-01-01, commit: "892bd957"}
 endurance/diskGuard:
   class: rotation
-  folders: [components/balance/job/guard]
+  folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
   last: {passed: 6, seconds: 153, date: 2027-01-01, commit: 14f2973d}
 endurance/diskGuardHungBroker:
   class: rotation
-  folders: [components/balance/job/guard]
+  folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
   last: {passed: 2, seconds: 67, date: 2026-12-29, commit: "b3a61222"}
 endurance/diskGuardRelease:
   class: rotation
-  folders: [components/balance/job/guard]
+  folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
   last: {passed: 10, seconds: 327, date: 2027-01-01, commit: 99db4a97}
 endurance/dnsCache:
   class: rotation
@@ -303,7 +303,7 @@ endurance/failingBroker:
   last: {passed: 2, seconds: 268, date: 2026-12-31, commit: 1a194681}
 endurance/firstStack:
   class: rotation
-  folders: [stacks/newCluster, deploy/start, deploy/init]
+  folders: [stacks/newCluster, cli/start, cli/init]
   last: {passed: 6, seconds: 161, date: 2027-01-02, commit: "166bccd8"}
 endurance/firstUp:
   class: rotation
@@ -342,7 +342,7 @@ endurance/jsonLogLayouts:
 endurance/jsonLogs:
   class: rotation
   folders: [components/shared/logs, components/logging, deploy/cluster/logs]
-  last: {passed: 4, seconds: 203, date: 2027-01-01, commit: "6c7597d1"}
+  last: {passed: 4, seconds: 194, date: 2027-01-02, commit: "403812b6"}
 endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
@@ -380,7 +380,7 @@ endurance/logLevels:
   last: {passed: 5, seconds: 183, date: 2026-12-30, commit: "f761c51d"}
 endurance/lateTopics:
   class: rotation
-  folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign]
+  folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign, kafka/admin]
   last: {passed: 3, seconds: 426, date: 2026-12-31, commit: 1a194681}
 endurance/lostMajority:
   class: rotation
@@ -415,11 +415,11 @@ endurance/networkChecks:
   last: {passed: 3, seconds: 204, date: 2027-01-01, commit: 6ac12ba0}
 endurance/nextRelease:
   class: rotation
-  folders: [deploy/release]
+  folders: [cli/release]
   last: {passed: 3, seconds: 206, date: 2027-01-01, commit: 0eb1a956}
 endurance/nextSteps:
   class: rotation
-  folders: [deploy/next]
+  folders: [deploy/steps]
   last: {passed: 1, seconds: 472, date: 2027-01-01, commit: 0eb1a956}
 endurance/oneBroker:
   class: rotation
@@ -427,7 +427,7 @@ endurance/oneBroker:
   last: {passed: 6, seconds: 100, date: 2026-12-31, commit: 3b401650}
 endurance/operatorCalls:
   class: rotation
-  folders: [deploy/gitops, deploy/engine/killed]
+  folders: [cli/gitops, deploy/gitops, deploy/engine/killed]
   last: {passed: 3, seconds: 375, date: 2027-01-01, commit: "55cb8f57"}
 endurance/passwords:
   class: rotation
@@ -447,7 +447,7 @@ endurance/poolDiskGuard:
   last: {passed: 5, seconds: 109, date: 2027-01-01, commit: 0eb1a956}
 endurance/poolMove:
   class: rotation
-  folders: [kafka/brokers, components/rollout/job/reassign]
+  folders: [kafka/brokers, components/rollout/job/reassign, kafka/admin]
   last: {passed: 5, seconds: 433, date: 2027-01-01, commit: 0eb1a956}
 endurance/poolRestarts:
   class: rotation
@@ -474,7 +474,7 @@ endurance/quorum:
   last: {passed: 8, seconds: 1109, date: 2027-01-01, commit: acd08f9b}
 endurance/recovery:
   class: rotation
-  folders: [components/backup, deploy/backup]
+  folders: [components/backup, cli/backup]
   last: {passed: 1, seconds: 250, date: 2027-01-01, commit: "892bd957"}
 endurance/releasedBrokers:
   class: rotation
@@ -482,7 +482,7 @@ endurance/releasedBrokers:
   last: {passed: 2, seconds: 137, date: 2027-01-01, commit: "892bd957"}
 endurance/releasedCommands:
   class: rotation
-  folders: [deploy/cli, deploy/commands]
+  folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands]
   last: {passed: 10, seconds: 250, date: 2027-01-01, commit: ff398459}
 endurance/releasedStacks:
   class: rotation
@@ -506,7 +506,7 @@ endurance/renderedLogLevels:
   last: {passed: 3, seconds: 16, date: 2027-01-01, commit: acd08f9b}
 endurance/renderedRollout:
   class: rotation
-  folders: [deploy/render]
+  folders: [cli/render]
   last: {passed: 5, seconds: 335, date: 2026-12-31, commit: 1a194681}
 endurance/renderedVerboseLogs:
   class: rotation
@@ -518,7 +518,7 @@ endurance/renewals:
   last: {passed: 1, seconds: 219, date: 2027-01-01, commit: "892bd957"}
 endurance/restartCommand:
   class: rotation
-  folders: [deploy/cluster/restart, deploy/commands/restart]
+  folders: [deploy/cluster/restart, cli/commands/restart]
   last: {passed: 2, seconds: 151, date: 2027-01-01, commit: b5c2ffc1}
 endurance/restartOrder:
   class: rotation
@@ -542,12 +542,12 @@ endurance/safeStops:
   last: {passed: 7, seconds: 542, date: 2027-01-01, commit: acd08f9b}
 endurance/scale:
   class: rotation
-  folders: [components/rollout/job/reassign, components/rollout/job/planner]
+  folders: [components/rollout/job/reassign, components/rollout/job/planner, kafka/admin]
   last: {passed: 5, seconds: 585, date: 2026-12-31, commit: 1a194681}
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
-  last: {passed: 4, seconds: 248, date: 2027-01-02, commit: "6e15b986"}
+  last: {passed: 4, seconds: 230, date: 2027-01-02, commit: "403812b6"}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
@@ -641,7 +641,7 @@ engine/othersObjects:
   last: {passed: 2, seconds: 24, date: 2026-12-30, commit: "d7b0b6bb"}
 engine/package:
   class: rotation
-  folders: [package.json, tools/link, tools/release, compat, provider, deploy/render]
+  folders: [package.json, tools/link, tools/release, compat, provider, cli/render]
   last: {passed: 5, seconds: 105, date: 2027-01-02, commit: "8a70b6c8"}
 engine/podSecurity:
   class: rotation
@@ -653,7 +653,7 @@ engine/shell:
   last: {passed: 1, seconds: 1, date: 2027-01-01, commit: "4e70aa57"}
 engine/singleRun:
   class: rotation
-  folders: [deploy/engine/singleRun, stacks/forecast, deploy/commands/engine, deploy/engine/programRun.ts, components/shared/register.ts]
+  folders: [deploy/engine/singleRun, stacks/forecast, cli/commands/engine, deploy/engine/programRun.ts, components/shared/register.ts]
   last: {passed: 6, seconds: 88, date: 2027-01-02, commit: "166bccd8"}
 engine/status:
   class: rotation
@@ -673,5 +673,5 @@ engine/whole:
   last: {passed: 2, seconds: 13, date: 2026-12-31, commit: "c64ad516"}
 kind/quickStart:
   class: rotation
-  folders: [local, deploy/start, deploy/init, docs/clients.md, README.md, test/support/kind]
+  folders: [local, cli/start, cli/init, docs/clients.md, README.md, test/support/kind]
   last: {passed: 9, seconds: 494, date: 2026-12-31, commit: d62082dc}

@@ -25,8 +25,8 @@ const TIERS = ["component", "golden", "unit"];
  */
 const SLOW_FILES = [
   "examples/deployService",
-  "deploy/release/release",
-  "deploy/commands/commands",
+  "cli/release/release",
+  "cli/commands/commands",
   "deploy/cluster/podExec",
   "deploy/cluster/kafkaTool",
   "deploy/program",

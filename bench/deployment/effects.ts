@@ -1,7 +1,7 @@
 /** Waits until a change has taken effect, as a Kafka client sees it. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { ProduceAcks, Producer } from "@platformatic/kafka";
-import { readBrokerConfigs } from "../../components/rollout/job/reassign/configs.ts";
+import { readBrokerConfigs } from "../../kafka/admin/configs.ts";
 import {
   ignoreRepeatedAuthErrors,
   type KafkaClusterClient,

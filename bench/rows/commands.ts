@@ -1,7 +1,7 @@
 /** Measures the commands that need no engine, because users wait for them after every edit of a stack file. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT_CODES } from "../../deploy/cli/exitCodes.ts";
+import { EXIT_CODES } from "../../cli/parser/exitCodes.ts";
 import { largeStackSettings } from "../large.ts";
 import { FULL_PRODUCTION_CLI_ARGS } from "../production.ts";
 import {

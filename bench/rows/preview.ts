@@ -1,7 +1,7 @@
 /** Measures the program's cost in each `pulumi preview`, compared with a program that only lists the same objects. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { prepareEngineOptions } from "../../deploy/start/local.ts";
+import { prepareEngineOptions } from "../../cli/start/local.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";

@@ -3,7 +3,7 @@ import type * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { kafkaPodSpec } from "../../components/brokers/nodePod.ts";
 import type { KafkaNodeSetArgs } from "../../components/brokers/nodeSetArgs.ts";
-import { brokerNodeSetArgs, controllerNodeSetArgs } from "../../components/brokers/nodeSets.ts";
+import { brokerNodeSetArgs, controllerNodeSetArgs } from "../../components/brokers/roles.ts";
 import { deferredValuesToOutputs } from "./outputs.ts";
 import { rollingKafkaStatefulSetSpec } from "./rollingUpdates.ts";
 

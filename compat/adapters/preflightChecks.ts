@@ -7,9 +7,9 @@ import {
 import type { PreflightOptions } from "../../components/rollout/job/preflight/options.ts";
 import { runPreflight } from "../../components/rollout/job/preflight/preflight.ts";
 import { remainingBrokerIds, toRemainingBrokers } from "../../components/rollout/job/reassign/remaining.ts";
-import { formatTopicPartition, readClusterState } from "../../components/rollout/job/reassign/state.ts";
 import type { AgentExitCode } from "../../components/shared/runtime/exit.ts";
 import type { Reporter } from "../../components/shared/runtime/reporter.ts";
+import { formatTopicPartition, readClusterState } from "../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../kafka/client/connection.ts";
 import { sum } from "../../kafka/values/lists.ts";
 

@@ -3,9 +3,9 @@
  * platform. Such programs have no restart Job, so Kubernetes restarts the pods and Pulumi waits for them.
  */
 import type { types } from "@pulumi/kubernetes";
-import { kafkaStatefulSetSpec } from "../../components/brokers/nodeSet.ts";
 import { brokerObjects, controllerObjects, nodeSetObjects } from "../../components/brokers/objects.ts";
-import { brokerPoolNodeSetArgs } from "../../components/brokers/poolNodeSets.ts";
+import { brokerPoolNodeSetArgs } from "../../components/brokers/poolOverrides.ts";
+import { kafkaStatefulSetSpec } from "../../components/brokers/statefulSet.ts";
 import { SKIP_AWAIT_ANNOTATION } from "../../components/shared/commonObjects.ts";
 import { filterByKind, objectIds, type PlatformObject } from "../../components/shared/objects.ts";
 import { ROLLING_UPDATE_STRATEGY } from "../../components/shared/pod.ts";

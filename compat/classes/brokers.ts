@@ -6,7 +6,7 @@
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "../../components/brokers/args.ts";
 import { clusterIdObjects, type KafkaClusterIdArgs } from "../../components/brokers/clusterIdObjects.ts";
 import { type KafkaNodeMetricsArgs, nodeMetricsObjects } from "../../components/brokers/metricsObjects.ts";
-import { bootstrapAddress, brokerAddresses } from "../../components/brokers/nodeSets.ts";
+import { bootstrapAddress, brokerAddresses } from "../../components/brokers/roles.ts";
 import { type KafkaSidecarArgs, sidecarObjects } from "../../components/brokers/sidecarObjects.ts";
 import { initialVotersConfigMapObjects, type KafkaVotersArgs } from "../../components/brokers/votersObjects.ts";
 import { externalBrokerAddresses } from "../../components/externalAccess/listener.ts";

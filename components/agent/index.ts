@@ -1,8 +1,8 @@
 /** The agent component, which provides the program and the ServiceAccount that the platform's Jobs run with. */
 
+import { stackLabels } from "../allNodeSets.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS } from "../dependencies.ts";
-import { stackLabels } from "../nodeSets.ts";
 import type { Settings } from "../settings.ts";
 import type { InClusterProgramBundles } from "../shared/componentContext.ts";
 import { containerResources } from "../shared/pod.ts";

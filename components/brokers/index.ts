@@ -3,10 +3,10 @@
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { metricsConfigMapNames } from "../../kafka/metrics.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import { buildAllNodeSetArgs, isNodeSetProtected, sidecarRuntime } from "../allNodeSets.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { withLoadBalancerJob } from "../loadBalancerJob.ts";
-import { buildAllNodeSetArgs, isNodeSetProtected, sidecarRuntime } from "../nodeSets.ts";
 import { withRestartJob } from "../restartJobs.ts";
 import { votersConfigMapName } from "../shared/statefulSets.ts";
 import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "./clusterIdObjects.ts";

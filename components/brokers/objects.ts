@@ -18,10 +18,10 @@ import { type KubernetesObjectSpec, objectIds, type PlatformObject } from "../sh
 import { nodeSetAnnotations, nodeSetConfigMapName, statefulSetResourceOptions } from "../shared/statefulSets.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import { bootstrapServiceSpec, brokerServiceSpec, headlessServiceSpec } from "./nodeServices.ts";
-import { kafkaStatefulSetSpec, nodeConfigFiles } from "./nodeSet.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
-import { controllerNodeSetArgs } from "./nodeSets.ts";
-import { brokerPoolNodeSetArgs } from "./poolNodeSets.ts";
+import { brokerPoolNodeSetArgs } from "./poolOverrides.ts";
+import { controllerNodeSetArgs } from "./roles.ts";
+import { kafkaStatefulSetSpec, nodeConfigFiles } from "./statefulSet.ts";
 import { tokenValidatorJarData } from "./tokenKeys.ts";
 import { zoneRbacObjects } from "./zone.ts";
 

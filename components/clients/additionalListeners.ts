@@ -3,7 +3,7 @@ import { isAnonymousListener, listAdditionalListeners } from "../../kafka/additi
 import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { additionalListenerProtocol, type SecurityProtocol } from "../../kafka/listeners.ts";
 import type { KafkaClusterSpec } from "../brokers/cluster.ts";
-import { brokerAddresses } from "../brokers/nodeSets.ts";
+import { brokerAddresses } from "../brokers/roles.ts";
 import { type ExternalClientConfig, externalClientConfig } from "../externalAccess/clientSettings.ts";
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
 import { externalBrokerAddresses } from "../externalAccess/listener.ts";

@@ -7,8 +7,8 @@ import { posix } from "node:path";
 import { kafkaImagePaths } from "../../kafka/versions.ts";
 import { type Labels, requestsInjection } from "../shared/labels.ts";
 import { splitLogWrapper } from "../shared/logs/wrapper.ts";
+import { imageSettingPath } from "../shared/runtime/containerState.ts";
 import { getAtPath } from "../shared/settings/path.ts";
-import { imageSettingPath } from "./job/preflight/containerState.ts";
 import { splitWords } from "./job/preflight/splitWords.ts";
 
 /** The fields of a pod template that the image check reads. */

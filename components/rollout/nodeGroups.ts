@@ -1,7 +1,7 @@
 /** Describes the nodes of a stack for the restart loop. */
 import { inRestartOrder } from "../../kafka/brokers/pools.ts";
 import { sum } from "../../kafka/values/lists.ts";
-import { buildAllNodeSetArgs, kafkaNodeSets } from "../nodeSets.ts";
+import { buildAllNodeSetArgs, kafkaNodeSets } from "../allNodeSets.ts";
 import type { Settings } from "../settings.ts";
 import { IMAGE_DOWNLOAD_MS, type NodeSetTimings, nodeSetTimeouts } from "../shared/availability.ts";
 import { zookeeperSetArgs } from "../zookeeper/ensembleSet.ts";

@@ -12,7 +12,7 @@ import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { podHostname, serviceHostname } from "../../kafka/listeners.ts";
 import { isDynamicQuorum, listQuorumVoters, nextVoterHostname } from "../../kafka/quorum.ts";
 import type { KafkaClusterSpec } from "../brokers/cluster.ts";
-import { brokerAddresses } from "../brokers/nodeSets.ts";
+import { brokerAddresses } from "../brokers/roles.ts";
 import { type AgentRuntime, CLUSTER_ID_ENV } from "../shared/jobs/agentPod.ts";
 import { serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";

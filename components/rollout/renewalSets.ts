@@ -1,5 +1,5 @@
 /** Selects the node sets that the renewal CronJob restarts, for the CronJob itself and for the plan. */
-import { buildAllNodeSetArgs, kafkaNodeSets } from "../nodeSets.ts";
+import { buildAllNodeSetArgs, kafkaNodeSets } from "../allNodeSets.ts";
 import type { Settings } from "../settings.ts";
 import { zookeeperSetArgs } from "../zookeeper/ensembleSet.ts";
 import { setsRestartedOnRenewal } from "./job/renewals/restarts.ts";

@@ -2,10 +2,10 @@
 
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { listQuorumVoters } from "../../kafka/quorum.ts";
+import { buildAllNodeSetArgs, isNodeSetProtected, kafkaNodeSets } from "../allNodeSets.ts";
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
-import { buildAllNodeSetArgs, isNodeSetProtected, kafkaNodeSets } from "../nodeSets.ts";
 import { withRestartJob } from "../restartJobs.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { usesZooKeeperTls } from "./ensembleTls.ts";

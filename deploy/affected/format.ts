@@ -1,6 +1,6 @@
 /** Formats who is affected, for a terminal and for a pull request's comment. */
 import { printable } from "../../kafka/values/messageText.ts";
-import { type Colors, NO_COLORS } from "../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../colors.ts";
 import type { Affected, AffectedChange, AffectedClient, ClientOwner } from "./result.ts";
 
 export const AFFECTED_TITLE = "Who is affected";

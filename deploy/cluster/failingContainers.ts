@@ -8,7 +8,7 @@ import {
   isImagePullFailing,
   ranOutOfMemory,
   SETTINGS_SECTION_BY_APP,
-} from "../../components/rollout/job/preflight/containerState.ts";
+} from "../../components/shared/runtime/containerState.ts";
 
 export interface ContainerFailure {
   /** The text contains no counts or times, so that it stays the same and is printed only once. */

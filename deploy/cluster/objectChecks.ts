@@ -5,7 +5,7 @@
 
 import type { CoreV1Api } from "@kubernetes/client-node";
 import type { ExternalListener } from "../../components/externalAccess/externalListeners.ts";
-import { nextClaimExpansionStep, type VolumeClaim } from "../../components/rollout/job/volumes/claims.ts";
+import { nextClaimExpansionStep, type VolumeClaim } from "../../components/shared/runtime/claims.ts";
 import { type HealthCheckExpectations, listExpectedClaims } from "../../components/verify/health.ts";
 import type { VerifyCheckResult } from "../../components/verify/job/results.ts";
 import { groupBy } from "../../kafka/values/lists.ts";

@@ -5,8 +5,8 @@
  */
 
 import type { V1ContainerStatus } from "@kubernetes/client-node";
-import { SETTINGS_SECTION_BY_APP } from "../../components/rollout/job/preflight/containerState.ts";
 import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../components/shared/labels.ts";
+import { SETTINGS_SECTION_BY_APP } from "../../components/shared/runtime/containerState.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";

@@ -1,7 +1,7 @@
 /** Collects what a plan removes, for all output formats: records, resources that hold data, access and safeguards. */
 import { withoutCurrentValue } from "../../components/topics/losses.ts";
 import { type DataAndAccessLossWarnings, isLossNotice, parseLossNotices } from "../../stacks/state/noticeText.ts";
-import { type Colors, NO_COLORS } from "../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../colors.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
 import { losesData, whyItMatters } from "./dataLoss.ts";
 import { formatObjectLabel } from "./objectChanges.ts";

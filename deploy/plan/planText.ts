@@ -1,7 +1,7 @@
 /** Formats a plan for the terminal. */
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { AFFECTED_TITLE, affectedLines } from "../affected/format.ts";
-import { type Colors, NO_COLORS } from "../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../colors.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
 import { describeDestruction } from "./dataLoss.ts";
 import { LOST_DATA_TITLE, planLinesWithoutLossNotices } from "./notices.ts";

@@ -1,7 +1,7 @@
 /** Formats the last lines of a deployment and of a deletion. */
 import { isJsonObject } from "../../components/shared/settings/path.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
-import { type Colors, NO_COLORS } from "../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../colors.ts";
 import type { OperationResult, UpResult } from "../engine/results.ts";
 import { findUndoneChanges } from "../plan/manualChanges.ts";
 import { formatElapsed, formatStepObject, kindOfStep } from "./stepWords.ts";

@@ -2,7 +2,7 @@
  * Displays a running operation as the platform's steps. Each finished step gets one line. A terminal also shows the
  * running steps, updated in place, and a log shows them whenever it has been silent for a while.
  */
-import { type Colors, NO_COLORS } from "../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../colors.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
 import { parseJobFailure } from "../engine/reports/jobFailure.ts";
 import type { DeployEvent, Message, Step } from "../engine/results.ts";

@@ -1,5 +1,5 @@
 /** Writes permanent lines, and on a terminal also a live area below them that is redrawn in place. */
-import { wrapProse } from "../cli/wrapLines.ts";
+import { wrapProse } from "./wrapLines.ts";
 
 export type ProgressStream = Pick<NodeJS.WriteStream, "isTTY" | "columns" | "write"> & { readonly rows?: number };
 

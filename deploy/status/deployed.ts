@@ -2,7 +2,7 @@
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
-import { describeNextStep, type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../next/statuses.ts";
+import { describeNextStep, type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../steps/statuses.ts";
 import type { StatusContext } from "./context.ts";
 import { determineProgress } from "./deploymentProgress.ts";
 import { type ExportedResource, exportState, readHistory, stackOutputsOf } from "./pulumiState.ts";

@@ -4,7 +4,7 @@ import { wrap } from "../../components/shared/settings/problem.ts";
 import { groupBy, sum } from "../../kafka/values/lists.ts";
 import { alignTableRows, pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";
 import { DAY_MS, formatBytes, HOUR_MS, MINUTE_MS, SECOND_MS } from "../../kafka/values/units.ts";
-import { type Colors, NO_COLORS } from "../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../colors.ts";
 import type {
   BackupStatus,
   CertificateStatus,

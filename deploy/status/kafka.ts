@@ -1,9 +1,9 @@
 /** Asks the brokers for everything that `status` shows. A part that fails leaves the other parts intact. */
 import { freeSpaceThreshold, needsReplicaSizes } from "../../components/balance/job/guard/decision.ts";
-import { readClientQuotas } from "../../components/balance/job/guard/quotaRequests.ts";
-import { currentDiskGuardProducerRate } from "../../components/balance/job/guard/quotas.ts";
-import { readThrottleRates } from "../../components/rollout/job/reassign/throttle.ts";
-import { readBrokerVolume, totalReplicaBytes } from "../../components/rollout/job/reassign/volumes.ts";
+import { currentDiskGuardProducerRate } from "../../kafka/admin/guardQuotas.ts";
+import { readBrokerVolume, totalReplicaBytes } from "../../kafka/admin/logDirs.ts";
+import { readClientQuotas } from "../../kafka/admin/quotaRequests.ts";
+import { readThrottleRates } from "../../kafka/admin/throttle.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import type { StatusContext } from "./context.ts";
 import { readLag } from "./lag.ts";

@@ -1,8 +1,8 @@
 /** Finds the consumer groups that are furthest behind. */
 import { groupExclusionFilter } from "../../components/monitoring/job/groupFilter.ts";
 import { fetchGroups, type ObservedConsumerGroup } from "../../components/monitoring/job/observe.ts";
-import { formatTopicPartition } from "../../components/rollout/job/reassign/state.ts";
 import { VERIFY_CONSUMER_GROUP } from "../../kafka/access/platformUsers.ts";
+import { formatTopicPartition } from "../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { fetchAvailableOffsetsAtTime, LATEST_TIMESTAMP, partitionsFromMetadata } from "../../kafka/client/offsets.ts";
 import { groupBy, sum } from "../../kafka/values/lists.ts";

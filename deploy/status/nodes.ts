@@ -1,8 +1,8 @@
 /** Lists the brokers, controllers and ZooKeeper members as Kubernetes sees them, including pods that are missing. */
 import { ApiException, type V1Node, type V1Pod } from "@kubernetes/client-node";
+import { listStatefulNodeSets } from "../../components/nodeCounts.ts";
 import type { Settings } from "../../components/settings.ts";
 import { ZONE_LABEL } from "../../components/shared/pod.ts";
-import { listStatefulNodeSets } from "../../components/statefulNodes.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { listenerPortName } from "../../kafka/listeners.ts";
 import { sum } from "../../kafka/values/lists.ts";

@@ -1,5 +1,5 @@
 /** Counts the partitions that lack a leader or replicas. */
-import { formatTopicPartition } from "../../components/rollout/job/reassign/state.ts";
+import { formatTopicPartition } from "../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../kafka/client/topicConfigs.ts";
 import type { Reassignments } from "./quorum.ts";

@@ -1,7 +1,7 @@
 /** Reads what only the controllers or ZooKeeper know: the quorum, and the partitions that are being reassigned. */
 import { protocolErrorsCodesById, UnsupportedApiError } from "@platformatic/kafka";
-import { formatTopicPartition } from "../../components/rollout/job/reassign/state.ts";
 import { ZOOKEEPER_PORTS } from "../../components/zookeeper/zookeeper.ts";
+import { formatTopicPartition } from "../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../kafka/client/quorum.ts";
 import { assertNoKafkaError } from "../../kafka/client/retry.ts";

@@ -1,6 +1,7 @@
 /** Finds out why the pod of a broker, controller or ZooKeeper member is not ready. */
 import type { V1ContainerStatus, V1Node, V1Pod } from "@kubernetes/client-node";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
+import { RESTART_RUNBOOK } from "../../components/rollout/job/restart/runbook.ts";
 import {
   imagePullRemedy,
   imageSettingPath,
@@ -9,8 +10,7 @@ import {
   isImagePullFailing,
   ranOutOfMemory,
   SETTINGS_SECTION_BY_APP,
-} from "../../components/rollout/job/preflight/containerState.ts";
-import { RESTART_RUNBOOK } from "../../components/rollout/job/restart/runbook.ts";
+} from "../../components/shared/runtime/containerState.ts";
 import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
 import { memoryRemedy } from "../cluster/failingContainers.ts";

@@ -2,7 +2,7 @@
  * Finds fields that somebody added, changed or removed outside the stack file, for example with `kubectl patch`. An
  * update undoes such changes (see stacks/apiServer/fieldConflicts.ts), so the plan has to report them first.
  */
-import { describePodSets } from "../../components/podSets.ts";
+import { describePodSets } from "../../components/podTemplates.ts";
 import type { Settings } from "../../components/settings.ts";
 import { formatSettingPath, getAtPath } from "../../components/shared/settings/path.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";

@@ -3,7 +3,7 @@
  * sets are untouched.
  */
 
-import { describePodSets, type PodSet } from "../../components/podSets.ts";
+import { describePodSets, type PodSet } from "../../components/podTemplates.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import { hasPools } from "../../kafka/brokers/ids.ts";

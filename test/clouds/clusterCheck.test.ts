@@ -1,10 +1,10 @@
 /** Tests the cluster check against a real API server, with real RBAC and admission. No test deploys a stack. */
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
+import { localhostListenerSettings } from "../../cli/start/localhost.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { filterByKind } from "../../components/shared/objects.ts";
 import { formatProblem } from "../../components/shared/settings/problem.ts";
-import { localhostListenerSettings } from "../../deploy/start/localhost.ts";
 import { findClusterProblems } from "../../stacks/clusterCheck/index.ts";
 import { readFactsOfCluster } from "../../stacks/clusterCheck/read/index.ts";
 import { componentSpecsForSettings } from "../../stacks/contents.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { KubernetesObject } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
-import { NO_COLORS } from "../../deploy/cli/colors.ts";
+import { NO_COLORS } from "../../deploy/colors.ts";
 import * as deploy from "../../deploy/index.ts";
 import { formatDeployPlan } from "../../deploy/plan/progress.ts";
 import { CloudStack } from "../support/clouds/cloudStack.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, type V1Namespace, type V1Pod } from "@kubernetes/client-node";
 import type { PodTemplate } from "../../components/additions/podTemplate.ts";
-import { describePodTemplates } from "../../components/podSets.ts";
+import { describePodTemplates } from "../../components/podTemplates.ts";
 import { DeferredValue } from "../../components/shared/deferred.ts";
 import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";

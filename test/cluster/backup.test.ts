@@ -9,8 +9,8 @@ import type { BackupManifest, MetadataSnapshot } from "../../components/backup/j
 import type { MetadataRestoreReport } from "../../components/backup/job/metadata/restore.ts";
 import { confirmedEffectsArgs } from "../../components/shared/runtime/confirmedEffects.ts";
 import { createScramCredential } from "../../components/users/job/apply.ts";
-import { encodeAcl } from "../../components/users/job/codes.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
+import { encodeAcl } from "../../kafka/admin/aclCodes.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { setTopicConfig, topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";

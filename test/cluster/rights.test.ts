@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/guard.ts";
-import { currentDiskGuardProducerRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
 import { createReporter } from "../../components/shared/runtime/reporter.ts";
 import { readActualAccess } from "../../components/users/job/observe.ts";
 import { platformUserAcls } from "../../components/users/platformAcls.ts";
@@ -15,6 +14,7 @@ import { type Acl, formatAcl } from "../../kafka/access/acl.ts";
 import { PLATFORM_USERS, VERIFY_CONSUMER_GROUP, VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
 import type { RoleGrant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT_ID } from "../../kafka/access/userFile.ts";
+import { currentDiskGuardProducerRate, LEGACY_GUARD_RATES } from "../../kafka/admin/guardQuotas.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { runAgentCommand } from "../support/agent/runCommand.ts";
 import { pollUntil } from "../support/cluster/kube.ts";

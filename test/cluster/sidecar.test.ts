@@ -30,7 +30,7 @@ import { findUnreadyReasons } from "../../components/brokers/job/sidecar/readine
 import type { SidecarPeerState } from "../../components/brokers/job/sidecar/rules.ts";
 import { sendSidecarRequest } from "../../components/brokers/job/sidecar/sendRequest.ts";
 import { markLeavingBrokers, uncordonBrokers } from "../../components/rollout/job/reassign/cordon.ts";
-import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { readClusterState } from "../../kafka/admin/clusterState.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 

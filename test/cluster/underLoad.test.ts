@@ -1,7 +1,7 @@
 /** The everyday operations that stop brokers, under load. CI always runs this file, so keep it short. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { readClusterState } from "../../kafka/admin/clusterState.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";

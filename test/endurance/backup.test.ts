@@ -6,9 +6,9 @@
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
-import { encodeAcl } from "../../components/users/job/codes.ts";
 import type { OperationResult } from "../../deploy/index.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
+import { encodeAcl } from "../../kafka/admin/aclCodes.ts";
 import { EMBEDDED_NETWORK } from "../../local/layout.ts";
 import { withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { assertBackupOutcome, tryBackupCli } from "../support/cluster/backupCommand.ts";

@@ -9,12 +9,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { readClientQuotas } from "../../components/balance/job/guard/guard.ts";
 import { DEFAULT_THROTTLE_PACING } from "../../components/balance/job/guard/pacing.ts";
-import {
-  currentDiskGuardProducerRate,
-  hasMarkerQuotas,
-  withoutGuardQuotas,
-} from "../../components/balance/job/guard/quotas.ts";
 import { DiskMetrics } from "../../components/balance/job/metrics.ts";
+import { currentDiskGuardProducerRate, hasMarkerQuotas, withoutGuardQuotas } from "../../kafka/admin/guardQuotas.ts";
 import {
   createKafkaClusterClient,
   type KafkaClusterClient,

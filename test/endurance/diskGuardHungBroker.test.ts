@@ -7,8 +7,8 @@ import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
 import { ensureKafkaHome, SMALL_LOG_BROKER_CONFIG } from "../../bench/tools.ts";
 import { withShortRequestTimeout } from "../../components/balance/job/guard/connect.ts";
 import { DiskGuard } from "../../components/balance/job/guard/guard.ts";
-import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/quotaRequests.ts";
-import { currentDiskGuardProducerRate, LEGACY_GUARD_RATES } from "../../components/balance/job/guard/quotas.ts";
+import { currentDiskGuardProducerRate, LEGACY_GUARD_RATES } from "../../kafka/admin/guardQuotas.ts";
+import { readClientQuotas, setGuardProducerRate } from "../../kafka/admin/quotaRequests.ts";
 import {
   createKafkaClusterClient,
   type KafkaClusterClient,

@@ -12,13 +12,9 @@ import { type LocalBrokers, startLocalBrokers } from "../../bench/brokers.ts";
 import { ensureKafkaHome } from "../../bench/tools.ts";
 import { DiskGuard } from "../../components/balance/job/guard/guard.ts";
 import { DEFAULT_THROTTLE_PACING, minProducerRate } from "../../components/balance/job/guard/pacing.ts";
-import {
-  alterProducerQuotas,
-  readClientQuotas,
-  removeGuardQuotas,
-} from "../../components/balance/job/guard/quotaRequests.ts";
-import { currentDiskGuardProducerRate } from "../../components/balance/job/guard/quotas.ts";
 import { MARKER_LINGER_MS } from "../../components/balance/job/guard/throttle.ts";
+import { currentDiskGuardProducerRate } from "../../kafka/admin/guardQuotas.ts";
+import { alterProducerQuotas, readClientQuotas, removeGuardQuotas } from "../../kafka/admin/quotaRequests.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { type SteadyProducer, SteadyProducers } from "../support/clients/steadyProducers.ts";
 import { pollUntil } from "../support/cluster/kube.ts";

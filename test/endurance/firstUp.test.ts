@@ -4,9 +4,9 @@
  */
 import assert from "node:assert/strict";
 import { AppsV1Api } from "@kubernetes/client-node";
+import { retryWithRefresh } from "../../cli/start/refresh.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, RefusedByRuleError } from "../../deploy/index.ts";
-import { retryWithRefresh } from "../../deploy/start/refresh.ts";
 import { Pods, pollUntil } from "../support/cluster/kube.ts";
 import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 

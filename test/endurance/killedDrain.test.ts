@@ -1,7 +1,7 @@
 /** Kills `up` while it drains the fourth broker under load, and then keeps that broker and adds a fifth. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { readClusterState } from "../../kafka/admin/clusterState.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { startBulkWriter } from "../support/clients/bulkWriter.ts";
 import { untilInSync } from "../support/clients/kafkaAdmin.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Producer } from "@platformatic/kafka";
 import { uncordonBrokers } from "../../components/rollout/job/reassign/cordon.ts";
-import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { readClusterState } from "../../kafka/admin/clusterState.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";

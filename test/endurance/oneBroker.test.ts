@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { localhostListenerSettings } from "../../deploy/start/localhost.ts";
+import { localhostListenerSettings } from "../../cli/start/localhost.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";

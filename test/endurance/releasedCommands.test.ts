@@ -1,6 +1,6 @@
 /**
  * Runs the released command forms that need the Pulumi engine or pods, on one small broker. Their flags and exit codes
- * are covered by test/unit/deploy/cli/releasedForms.test.ts. `backup` and `dr` run in backup.test.ts and
+ * are covered by test/unit/cli/parser/releasedForms.test.ts. `backup` and `dr` run in backup.test.ts and
  * changeOver.test.ts.
  */
 import assert from "node:assert/strict";

@@ -3,8 +3,8 @@
  * loopback with the files of the stack's ConfigMaps and the command lines of its Jobs.
  */
 import assert from "node:assert/strict";
-import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { readClusterState } from "../../kafka/admin/clusterState.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
 import { runAgentJob } from "../support/agent/runJob.ts";

@@ -8,11 +8,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import type { V1Job } from "@kubernetes/client-node";
+import { writeManifests } from "../../cli/render/folder.ts";
+import type { RenderedManifest } from "../../cli/render/manifests.ts";
+import { renderStackManifests } from "../../cli/render/objects.ts";
 import { RENDERED_ROLLOUT_LABEL } from "../../components/rollout/names.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { writeManifests } from "../../deploy/render/folder.ts";
-import type { RenderedManifest } from "../../deploy/render/manifests.ts";
-import { renderStackManifests } from "../../deploy/render/objects.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { ensureKubectl } from "../../local/embedded.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
@@ -57,7 +57,7 @@ async function renderWithRelease(commit: string): Promise<RenderedManifest[]> {
   const load = <T>(file: string) => import(pathToFileURL(join(release.folder, file)).href) as Promise<T>;
   try {
     const loader = await load<{ loadSettings: typeof loadSettings }>("stacks/settings/load.ts");
-    const renderer = await load<{ renderStackManifests: typeof renderStackManifests }>("deploy/render/objects.ts");
+    const renderer = await load<{ renderStackManifests: typeof renderStackManifests }>("cli/render/objects.ts");
     return await renderer.renderStackManifests(loader.loadSettings(SETTINGS, { today: TODAY }).settings, CLUSTER_ID);
   } finally {
     release.remove();

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, KubernetesObjectApi, PatchStrategy, type V1Namespace } from "@kubernetes/client-node";
-import type { RenderedManifest } from "../../deploy/render/manifests.ts";
+import type { RenderedManifest } from "../../cli/render/manifests.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
 import { GOLDEN_STACKS, renderedManifests } from "../support/mocks/stacks.ts";
 import { installOperatorCrds } from "../support/monitoring/operatorCrds.ts";

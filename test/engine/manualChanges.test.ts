@@ -1,8 +1,8 @@
 /** Tests objects that someone has created or changed with kubectl, on a real Pulumi engine and API server. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
+import { exitCodeForError } from "../../cli/commands/failure.ts";
 import type { SettingsInput } from "../../components/schema.ts";
-import { exitCodeForError } from "../../deploy/commands/failure.ts";
 import { UnexpectedChangesError } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { CustomObjectsApi, KubeConfig, type KubernetesObject, KubernetesObjectApi } from "@kubernetes/client-node";
 import { parse } from "yaml";
-import { renderStack } from "../../deploy/gitops/stack.ts";
+import { renderStack } from "../../cli/gitops/stack.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 

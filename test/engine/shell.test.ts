@@ -12,7 +12,7 @@ describe("the shell scripts", () => {
   it("pass shellcheck without findings", async () => {
     const program =
       findExecutable("shellcheck") ?? join(await unpackDebianPackages("shellcheck"), "usr/bin/shellcheck");
-    const files = globSync([".ci/run", "{.github,components,deploy,test/support}/**/*.sh"], { cwd: ROOT });
+    const files = globSync([".ci/run", "{.github,cli,components,deploy,test/support}/**/*.sh"], { cwd: ROOT });
     assert.ok(files.includes(join("components", "brokers", "start", "shell", "init.sh")));
     const { status, stdout, stderr } = spawnSync(program, files, { cwd: ROOT, encoding: "utf8" });
     assert.equal(`${stdout}${stderr}`, "");

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Command } from "commander";
-import { createProgram } from "../../deploy/cli/program.ts";
+import { createProgram } from "../../cli/parser/program.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { projectPath } from "./paths.ts";
 import { exportsOf } from "./releasedModules.ts";

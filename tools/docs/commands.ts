@@ -1,11 +1,11 @@
 /** Renders docs/command-reference.md and the tables of docs/commands.md from the command tree. */
 import type { Argument, Option } from "commander";
-import { type CommandDefinition, type CommandNode, isGroup, isVisible } from "../../deploy/cli/definition.ts";
-import { EXIT_CODE_EXCEPTIONS, EXIT_CODE_ROWS } from "../../deploy/cli/exitCodes.ts";
-import { CLUSTER_OPTIONS, JSON_OPTION, STACK_OPTION } from "../../deploy/cli/options.ts";
-import { argumentsOf, formatArgument, formatOperands } from "../../deploy/cli/program.ts";
-import { optionsOf } from "../../deploy/cli/scan.ts";
-import { ROOT, SECTIONS } from "../../deploy/cli/tree/index.ts";
+import { ROOT, SECTIONS } from "../../cli/definitions/index.ts";
+import { type CommandDefinition, type CommandNode, isGroup, isVisible } from "../../cli/parser/definition.ts";
+import { EXIT_CODE_EXCEPTIONS, EXIT_CODE_ROWS } from "../../cli/parser/exitCodes.ts";
+import { CLUSTER_OPTIONS, JSON_OPTION, STACK_OPTION } from "../../cli/parser/options.ts";
+import { argumentsOf, formatArgument, formatOperands } from "../../cli/parser/program.ts";
+import { optionsOf } from "../../cli/parser/scan.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { GENERATED_PAGE_NOTICE, renderMarkdownTable } from "./table.ts";
 import { wrapParagraphs } from "./wrap.ts";

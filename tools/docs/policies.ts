@@ -1,9 +1,9 @@
 /** Renders the tables of docs/security/network-policies.md for a stack with every component enabled. */
 
+import { renderStackManifests } from "../../cli/render/objects.ts";
 import { enabledComponentPods } from "../../components/enabled.ts";
 import { accessPolicyName, NETWORK_FLOWS, PLATFORM_ACCESS_POLICY } from "../../components/networkPolicies/flows.ts";
 import { DEFAULT_DENY_POLICY, type NetworkPolicy } from "../../components/networkPolicies/policies.ts";
-import { renderStackManifests } from "../../deploy/render/objects.ts";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../test/support/settings/allComponents.ts";
 import { loadTestSettings } from "../../test/support/settings/load.ts";

@@ -9,7 +9,7 @@ import { type BuildOptions, build, type Metafile, type Plugin, transform } from 
 import type { BuildResult } from "../../agent/bundleCache.ts";
 
 /** The modules that a process can start with. `loadLinked` in deploy/load.mjs accepts only these. */
-export const ENTRY_MODULES = ["index", "deploy/cli/main", "deploy/engine/programServer"];
+export const ENTRY_MODULES = ["index", "cli/main", "deploy/engine/programServer"];
 
 /** The prefix of a variant's files. The variant `check-` is a second command line with only `check` and `explain`. */
 export type VariantPrefix = "" | "check-";
@@ -121,7 +121,7 @@ const onlyCheckCommands: Plugin = {
   name: "only check and explain",
   setup: (bundler) => {
     bundler.onResolve({ filter: /^\./ }, ({ path, kind }) => {
-      const isNeeded = /[\\/]commands[\\/](?:config|failure)\.[jt]s$/.test(path);
+      const isNeeded = /[\\/]commands[\\/](?:check|failure)\.[jt]s$/.test(path);
       return kind === "dynamic-import" && !isNeeded ? { path, external: true } : undefined;
     });
   },
@@ -178,7 +178,7 @@ const VARIANTS: Readonly<
   >
 > = {
   "": { entries: ENTRY_MODULES },
-  "check-": { entries: ["deploy/cli/main"], plugins: [onlyCheckCommands], minifyWhitespace: true, lineLimit: 200 },
+  "check-": { entries: ["cli/main"], plugins: [onlyCheckCommands], minifyWhitespace: true, lineLimit: 200 },
 };
 
 /** Links the entry modules together, so that a module that several of them import exists only once. */

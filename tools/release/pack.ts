@@ -5,7 +5,7 @@
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundlePrograms, PREBUILT_PROGRAMS_FILE } from "../../agent/bundle.ts";
-import { runNpm } from "../../deploy/release/run.ts";
+import { runNpm } from "../../cli/release/run.ts";
 import { linkProgram } from "../link/bundle.ts";
 import { INLINED_LIBRARIES, inlineLibraries, writeLicenseNotices } from "./inline.ts";
 

@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseChangelog, UNRELEASED_HEADING } from "../../deploy/release/changelog.ts";
-import { runGit } from "../../deploy/release/run.ts";
+import { parseChangelog, UNRELEASED_HEADING } from "../../cli/release/changelog.ts";
+import { runGit } from "../../cli/release/run.ts";
 import { assertTestedSincePreviousRelease } from "./gate.ts";
 
 interface Manifest {

@@ -2,22 +2,23 @@
  * The `balance` agent command. It reads the brokers' load, plans a rebalance and moves replicas so that each partition
  * is spread over the racks and no broker has more than its share.
  */
-import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
-import { pluralize } from "../../../kafka/values/messageText.ts";
-import { formatBytes } from "../../../kafka/values/units.ts";
+
+import { readClusterLoad } from "../../../kafka/admin/clusterLoad.ts";
+import { readClusterState } from "../../../kafka/admin/clusterState.ts";
 import {
   addedReplicaIds,
   type BalancePlan,
   type BrokerCapacity,
   type PartitionLoad,
   type PartitionMove,
-} from "../../rollout/job/planner/model.ts";
+} from "../../../kafka/admin/placement.ts";
+import { readThrottleRates } from "../../../kafka/admin/throttle.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
+import { formatBytes } from "../../../kafka/values/units.ts";
 import { planBalance, planRackRepair } from "../../rollout/job/planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "../../rollout/job/reassign/cordon.ts";
-import { readClusterLoad } from "../../rollout/job/reassign/load.ts";
-import { readClusterState } from "../../rollout/job/reassign/state.ts";
-import { readThrottleRates } from "../../rollout/job/reassign/throttle.ts";
 import { ReplicationThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { LeaseHeldError, NO_LEASE, type OperationsLease } from "../../shared/runtime/lease.ts";

@@ -1,5 +1,5 @@
 /** How the inputs of agent commands describe the data volume of each broker in a stack with pools. */
-import type { DeclaredVolumeBytes } from "../../rollout/job/reassign/volumes.ts";
+import type { DeclaredVolumeBytes } from "../../../kafka/admin/logDirs.ts";
 
 export interface DeclaredVolume {
   /** The id of the broker. */

@@ -2,10 +2,11 @@
  * Finds disks that are still nearly full after a rebalance. Evenly loaded brokers can all be full, and a rebalance
  * cannot move files that do not belong to Kafka.
  */
+
+import { formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
+import { type BrokerVolume, totalReplicaBytes } from "../../../kafka/admin/logDirs.ts";
+import type { BrokerCapacity, PartitionMove } from "../../../kafka/admin/placement.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
-import type { BrokerCapacity, PartitionMove } from "../../rollout/job/planner/model.ts";
-import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
-import { type BrokerVolume, totalReplicaBytes } from "../../rollout/job/reassign/volumes.ts";
 
 /** A disk is reported if less than this share of it is free, or less than the share that copies must leave free. */
 const MIN_FREE_RATIO = 0.2;

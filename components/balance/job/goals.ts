@@ -1,5 +1,5 @@
 /** Defines when brokers count as unbalanced. */
-import type { BalanceGoals, BalancePlan } from "../../rollout/job/planner/model.ts";
+import type { BalanceGoals, BalancePlan } from "../../../kafka/admin/placement.ts";
 import { MIN_BALANCE_BYTES_PER_SEC } from "../../rollout/job/planner/plan.ts";
 
 /**

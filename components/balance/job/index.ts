@@ -55,7 +55,7 @@ export const removeDiskGuardCommand = defineJsonCommand<{ readonly after: number
   name: "unguard",
   description: "Remove the quotas of a disabled disk guard, after waiting the given milliseconds for its pod to exit",
   async run({ after }, { connected, retry, out }) {
-    const { removeGuardQuotas } = await import("./guard/quotaRequests.ts");
+    const { removeGuardQuotas } = await import("../../../kafka/admin/quotaRequests.ts");
     const { retryUntilDeadline } = await import("../../../kafka/client/retry.ts");
     await sleep(after);
     const removed = await connected((cluster) =>

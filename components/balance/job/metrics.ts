@@ -2,17 +2,18 @@
  * The exporter's metrics for disks and balance. The exporter queries the brokers directly, so the metrics stay correct
  * when the disk guard is down.
  */
+
+import { type ClusterLoad, readClusterLoad } from "../../../kafka/admin/clusterLoad.ts";
+import { formatTopicPartition, readClusterState } from "../../../kafka/admin/clusterState.ts";
+import { currentDiskGuardProducerRate } from "../../../kafka/admin/guardQuotas.ts";
+import type { DeclaredVolumeBytes } from "../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeError } from "../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { computeBrokerLoads } from "../../rollout/job/planner/plan.ts";
-import { type ClusterLoad, readClusterLoad } from "../../rollout/job/reassign/load.ts";
-import { formatTopicPartition, readClusterState } from "../../rollout/job/reassign/state.ts";
-import type { DeclaredVolumeBytes } from "../../rollout/job/reassign/volumes.ts";
 import { RETENTION_CONFIG_KEYS, replicaSizeLimit, secondsUntilDiskFull } from "./forecast.ts";
 import { createBalanceGoals } from "./goals.ts";
 import { readClientQuotas } from "./guard/guard.ts";
-import { currentDiskGuardProducerRate } from "./guard/quotas.ts";
 
 type Sample = readonly [labels: Readonly<Record<string, string>>, value: number];
 

@@ -2,20 +2,21 @@
  * Executes the moves of a rebalance. It runs a few copies at a time, and starts none while the cluster is unhealthy or
  * another operation needs it.
  */
+
+import { type ClusterState, formatTopicPartition, readClusterState } from "../../../kafka/admin/clusterState.ts";
+import { readBrokerVolume } from "../../../kafka/admin/logDirs.ts";
+import { addedReplicaIds, type BrokerLocation, type PartitionMove } from "../../../kafka/admin/placement.ts";
+import { readThrottleRates, type ThrottleContext } from "../../../kafka/admin/throttle.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeError, isTransientError, type RetryOptions } from "../../../kafka/client/retry.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
-import { addedReplicaIds, type BrokerLocation, type PartitionMove } from "../../rollout/job/planner/model.ts";
 import {
   cancelReassignments,
   ReassignmentTimeoutError,
   runReassignmentLoop,
   startReassignments,
 } from "../../rollout/job/reassign/mover.ts";
-import { type ClusterState, formatTopicPartition, readClusterState } from "../../rollout/job/reassign/state.ts";
-import { readThrottleRates, type ThrottleContext } from "../../rollout/job/reassign/throttle.ts";
-import { readBrokerVolume } from "../../rollout/job/reassign/volumes.ts";
 import { electPreferredLeaders } from "../../rollout/job/settle/leaders.ts";
 import { guardedByLease, LeaseLostError, NO_LEASE, type OperationsLease } from "../../shared/runtime/lease.ts";
 import { type DeclaredVolume, formatDataSizeSettings } from "./brokerVolumes.ts";

@@ -1,12 +1,13 @@
 /** Checks whether a rebalance would interfere with somebody else's reassignment or throttle. */
-import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
-import { type ClusterState, formatTopicPartition } from "../../rollout/job/reassign/state.ts";
+
+import { type ClusterState, formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
 import {
   type BrokerThrottleRate,
   describeThrottleRates,
   foreignThrottleRates,
   throttleRemovalCommand,
-} from "../../rollout/job/reassign/throttle.ts";
+} from "../../../kafka/admin/throttle.ts";
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 
 /**
  * Describes a reassignment that somebody else is running, if there is one. Kafka does not record who started a

@@ -2,13 +2,14 @@
  * Tracks which moves of a plan can start and which have finished. It sends no requests, and the caller passes in each
  * new cluster state.
  */
+
+import { type ClusterState, formatTopicPartition, type PartitionState } from "../../../kafka/admin/clusterState.ts";
 import {
   addedReplicaIds,
   type BrokerLocation,
   type PartitionMove,
   type PartitionPlacement,
-} from "../../rollout/job/planner/model.ts";
-import { type ClusterState, formatTopicPartition, type PartitionState } from "../../rollout/job/reassign/state.ts";
+} from "../../../kafka/admin/placement.ts";
 
 /** With few concurrent copies per broker, each copy finishes quickly and a pause takes effect quickly. */
 const MAX_COPIES_PER_BROKER = 4;

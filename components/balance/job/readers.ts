@@ -2,9 +2,10 @@
  * Counts the consumer groups of each partition, to estimate its read traffic. A group that has members eventually reads
  * each record once.
  */
+
+import { type ClusterState, formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import { type ClusterState, formatTopicPartition } from "../../rollout/job/reassign/state.ts";
 
 const GROUPS_PER_REQUEST = 200;
 

@@ -1,14 +1,14 @@
 /** Formats a rebalance plan as a table and a summary. */
 
-import { pluralize } from "../../../kafka/values/messageText.ts";
-import { formatBytes } from "../../../kafka/values/units.ts";
 import {
   addedReplicaIds,
   type BalancePlan,
   type BrokerLoad,
   incomingBytesByBroker,
   type RackRepair,
-} from "../../rollout/job/planner/model.ts";
+} from "../../../kafka/admin/placement.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
+import { formatBytes } from "../../../kafka/values/units.ts";
 
 const COLUMNS: readonly (readonly [title: string, text: (load: BrokerLoad) => string])[] = [
   ["broker", ({ id }) => String(id)],

@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Acl, AclOperation } from "../../../kafka/access/acl.ts";
+import { encodeAcl } from "../../../kafka/admin/aclCodes.ts";
 import {
   ADMIN_OPERATION_TIMEOUT_MS,
   type KafkaClusterClient,
@@ -18,7 +19,6 @@ import {
 } from "../../../kafka/client/retry.ts";
 import { createScramCredential } from "../../users/job/apply.ts";
 import { canAuthenticate } from "../../users/job/changes.ts";
-import { encodeAcl } from "../../users/job/codes.ts";
 import { USER_PRINCIPAL_PREFIX } from "../../users/job/observe.ts";
 import { type PartitionLeaders, readPartitionLeaders } from "./leaders.ts";
 

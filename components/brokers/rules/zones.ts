@@ -2,8 +2,8 @@
 
 import { listBrokers } from "../../../kafka/brokers/brokers.ts";
 import { hasPools } from "../../../kafka/brokers/ids.ts";
+import { listStatefulNodeSets } from "../../nodeCounts.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
-import { listStatefulNodeSets } from "../../statefulNodes.ts";
 import { NODE_SELECTOR_RULES } from "./selectors.ts";
 
 /** With one pod in each zone, a required spread always lets a pod return. */

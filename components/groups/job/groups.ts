@@ -4,6 +4,7 @@
  * has members, so a consumer that joins between the runs is safe too.
  */
 
+import { formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import type { ConsumerGroupOffsets } from "../../../kafka/client/groupOffsets.ts";
 import { commitConsumerGroupOffsets, readConsumerGroups, readGroupTypes } from "../../../kafka/client/groupOffsets.ts";
@@ -17,9 +18,7 @@ import {
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
-
 import { pollClusterMetrics } from "../../monitoring/job/observe.ts";
-import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
 import type {
   ConsumerGroupLag,
   ConsumerGroupsInput,

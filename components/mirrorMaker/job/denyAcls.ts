@@ -5,6 +5,7 @@
  */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { type Acl, type AclOperation, formatAcl } from "../../../kafka/access/acl.ts";
+import { decodeAcl, encodeAcl } from "../../../kafka/admin/aclCodes.ts";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
 import type { BrokerTarget, KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import {
@@ -13,7 +14,6 @@ import {
   retryUntilDeadline,
   TransientError,
 } from "../../../kafka/client/retry.ts";
-import { decodeAcl, encodeAcl } from "../../users/job/codes.ts";
 import { MATCH_ALL_ACLS_FILTER } from "../../users/job/observe.ts";
 
 export interface AclBinding {

@@ -1,8 +1,8 @@
 /** Holds the exporter's state, which is the latest poll of the cluster and the history of end offsets. */
 
+import { formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeError } from "../../../kafka/client/retry.ts";
-import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
 import type { TopicCatalogue } from "../../teams/request/catalogue.ts";
 import { clusterMetricFamilies } from "./families.ts";
 import { EndOffsetHistory } from "./history.ts";

@@ -1,5 +1,5 @@
 /** Computes the exported metrics from the latest poll and the history of end offsets. */
-import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
+import { formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
 import type { EndOffsetHistory } from "./history.ts";
 import type { ClusterMetricsSnapshot, ObservedConsumerGroup } from "./observe.ts";
 import type { PrometheusMetricFamily, PrometheusSample } from "./textFormat.ts";

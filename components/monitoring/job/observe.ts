@@ -4,6 +4,7 @@
  */
 
 import { UnsupportedApiError } from "@platformatic/kafka";
+import { formatTopicPartition } from "../../../kafka/admin/clusterState.ts";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../../kafka/client/connection.ts";
 import {
@@ -12,7 +13,6 @@ import {
   partitionsFromMetadata,
 } from "../../../kafka/client/offsets.ts";
 import { describeErrorCode, TransientError } from "../../../kafka/client/retry.ts";
-import { formatTopicPartition } from "../../rollout/job/reassign/state.ts";
 import { isAbandonedGroup } from "./groupFilter.ts";
 
 export interface GroupPartitionOffset {

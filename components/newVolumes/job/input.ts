@@ -1,7 +1,7 @@
 /** The input that `migrate <stack> volumes` sends to the agent, and the report that it gets back. */
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
-import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
 import type { ApiJson } from "../../shared/runtime/apiObjects.ts";
+import { parseClaimBytes } from "../../shared/runtime/claims.ts";
 
 /** The volumes that every broker should have. */
 export interface DesiredBrokerVolumes {

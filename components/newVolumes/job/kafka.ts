@@ -1,4 +1,6 @@
 /** Checks whether Kafka can tolerate losing all the data of one broker. */
+
+import { formatTopicPartition, type PartitionState, readClusterState } from "../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../kafka/client/quorum.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
@@ -6,8 +8,7 @@ import { expandBelowFreePercent } from "../../../kafka/diskHeadroom.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { MAX_QUORUM_LAG_MS } from "../../brokers/job/sidecar/rules.ts";
-import { formatTopicPartition, type PartitionState, readClusterState } from "../../rollout/job/reassign/state.ts";
-import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
+import { parseClaimBytes } from "../../shared/runtime/claims.ts";
 import { brokerPodNames, type DesiredBrokerVolumes } from "./input.ts";
 
 const MIN_ISR = "min.insync.replicas";

@@ -1,9 +1,9 @@
 /** Accesses the brokers' StatefulSet, pods and claims through the API server. */
 import type { V1PersistentVolumeClaim, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
 import { evictPod } from "../../rollout/job/restart/pods.ts";
-import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
 import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
+import { parseClaimBytes } from "../../shared/runtime/claims.ts";
 import {
   brokerPodNames,
   type ClaimToReplace,

@@ -3,6 +3,7 @@
 import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
 import type { Maintenance } from "../../maintenance/windows.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
+import type { DesiredClaimSize } from "../../shared/runtime/claims.ts";
 import type { ImageCheckSpec } from "./preflight/images.ts";
 import type { PreflightOptions } from "./preflight/options.ts";
 import type { RemainingBroker, RemainingBrokers } from "./reassign/remaining.ts";
@@ -13,7 +14,6 @@ import type { RequestedPod } from "./restart/requested.ts";
 import type { NodeGroup } from "./restart/target.ts";
 import type { BrokerLoadBalancers, LoadBalancersBeforeStart } from "./settle/loadBalancers.ts";
 import type { PostRolloutOptions } from "./settle/settle.ts";
-import type { DesiredClaimSize } from "./volumes/claims.ts";
 
 export interface PreflightInput
   extends Omit<

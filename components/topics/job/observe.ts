@@ -1,8 +1,8 @@
 /** Reads all topics of the cluster in one request, and then the configs of the declared topics. */
 import { ConfigSources } from "@platformatic/kafka";
+import { type ClusterState, readClusterState } from "../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
-import { type ClusterState, readClusterState } from "../../rollout/job/reassign/state.ts";
 import { INHERITED_CONFIGS } from "../losses.ts";
 import type { ActualTopic } from "./plan.ts";
 

@@ -4,6 +4,7 @@ import { promisify } from "node:util";
 import { ClientQuotaEntityTypes, ScramMechanisms } from "@platformatic/kafka";
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID } from "../../../kafka/access/userFile.ts";
+import { encodeAcl } from "../../../kafka/admin/aclCodes.ts";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import type { AdminRequestFailure, AdminRequestOutcome } from "../../../kafka/client/outcome.ts";
@@ -15,7 +16,6 @@ import {
   TransientError,
 } from "../../../kafka/client/retry.ts";
 import type { DesiredAccess } from "./changes.ts";
-import { encodeAcl } from "./codes.ts";
 import { DISABLED_SCRAM_ITERATIONS, SCRAM_ITERATIONS } from "./disabledCredential.ts";
 import { USER_PRINCIPAL_PREFIX } from "./observe.ts";
 import type { AccessAction, PlanWithAccessActions, QuotaChange } from "./plan.ts";

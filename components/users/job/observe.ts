@@ -12,11 +12,11 @@ import {
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { COMPANY_CERTIFICATE_PREFIX } from "../../../kafka/access/certificatePrincipals.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, QUOTA_KEYS, type UserQuotas } from "../../../kafka/access/userFile.ts";
+import { decodeAcl } from "../../../kafka/admin/aclCodes.ts";
+import { withoutGuardQuotas } from "../../../kafka/admin/guardQuotas.ts";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeErrorCode } from "../../../kafka/client/retry.ts";
-import { withoutGuardQuotas } from "../../balance/job/guard/quotas.ts";
-import { decodeAcl } from "./codes.ts";
 import { DISABLED_SCRAM_ITERATIONS } from "./disabledCredential.ts";
 import type { ActualAccess } from "./plan.ts";
 

@@ -1,13 +1,14 @@
 /** The broker checks that only `verify` runs. They cover disk space, throttled producers and internal topics. */
+
+import type { LiveBroker } from "../../../kafka/admin/clusterState.ts";
+import { currentDiskGuardProducerRate } from "../../../kafka/admin/guardQuotas.ts";
+import { readBrokerVolume, totalReplicaBytes } from "../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { assertNoKafkaError } from "../../../kafka/client/retry.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { formatDataSizeSettings } from "../../balance/job/brokerVolumes.ts";
 import { freeSpaceThreshold, needsReplicaSizes, type VolumeUsage } from "../../balance/job/guard/decision.ts";
 import { readClientQuotas } from "../../balance/job/guard/guard.ts";
-import { currentDiskGuardProducerRate } from "../../balance/job/guard/quotas.ts";
-import type { LiveBroker } from "../../rollout/job/reassign/state.ts";
-import { readBrokerVolume, totalReplicaBytes } from "../../rollout/job/reassign/volumes.ts";
 import type { HealthCheckExpectations } from "../health.ts";
 import type { VerifyCheck } from "./checks.ts";
 

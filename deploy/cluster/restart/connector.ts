@@ -15,7 +15,7 @@ import { isMirrorMakerEnabled } from "../../../components/mirrorMaker/flows.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { printable, summarizeList } from "../../../kafka/values/messageText.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
-import { UsageError } from "../../cli/definition.ts";
+import { UsageError } from "../../usageError.ts";
 import { buildAdminPodSpec, type DeployedStack, FULL_LOG_LINES, parseJobReport } from "../adminPod.ts";
 import { runOneOffJob } from "../cluster.ts";
 import { RestartRefusedError } from "./errors.ts";

@@ -5,7 +5,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { alignTableRows, pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
-import { UsageError } from "../../cli/definition.ts";
+import { UsageError } from "../../usageError.ts";
 import type { DeployedNodes } from "./deployedNodes.ts";
 import type { ObservedPod } from "./nodePods.ts";
 

@@ -1,7 +1,7 @@
 /** Formats the result of `topic describe` for a terminal. */
 import { alignTableRows, printable, summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes, formatDuration } from "../../../kafka/values/units.ts";
-import { type Colors, NO_COLORS } from "../../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../../colors.ts";
 import { MAIN_TOPIC_CONFIGS, type TopicDescription, type TopicPartitionState } from "./describe.ts";
 import type { TopicUsage } from "./usage.ts";
 

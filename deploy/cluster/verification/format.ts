@@ -2,7 +2,7 @@
 import { indentDetail } from "../../../components/verify/job/results.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
-import { type Colors, NO_COLORS } from "../../cli/colors.ts";
+import { type Colors, NO_COLORS } from "../../colors.ts";
 import type { Verification } from "../verify.ts";
 import type { VerificationCheck } from "./agentLog.ts";
 

@@ -1,9 +1,9 @@
 /** Reads the zone of each broker, controller and ZooKeeper member from the labels of its Kubernetes node. */
 
 import type { CoreV1Api, V1Pod } from "@kubernetes/client-node";
+import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/nodeCounts.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { ZONE_LABEL } from "../../../components/shared/pod.ts";
-import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/statefulNodes.ts";
 import type { BrokerZones } from "../../../components/verify/zoneReport.ts";
 import { ordinalOfPod, statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import { describeApiError, ignoreStatus } from "../../../stacks/apiServer/retry.ts";

@@ -4,7 +4,7 @@ import { homedir, hostname } from "node:os";
 import { basename, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
-import { findStateBackend } from "../../commands/target/stateBackend.ts";
+import { findStateBackend } from "../../stateBackend.ts";
 import { determineProgress } from "../../status/deploymentProgress.ts";
 import { type ExportedState, exportState, readHistory } from "../../status/pulumiState.ts";
 import type { EngineOptions } from "../engine.ts";

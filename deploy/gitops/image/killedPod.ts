@@ -6,7 +6,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
-import { findStateBackend } from "../../commands/target/stateBackend.ts";
 import type { EngineOptions } from "../../engine/engine.ts";
 import { isOfAnotherCluster, type StateWithPendingOperations } from "../../engine/killed/pendingCreates.ts";
 import {
@@ -16,6 +15,7 @@ import {
 } from "../../engine/killed/pendingOperations.ts";
 import { findLockHolders, probeLock, tryExportState } from "../../engine/killed/stackLock.ts";
 import { runOperation } from "../../engine/runOperation.ts";
+import { findStateBackend } from "../../stateBackend.ts";
 
 export interface RecoveryOptions extends EngineOptions {
   readonly report: (line: string) => void;

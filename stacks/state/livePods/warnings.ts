@@ -1,6 +1,6 @@
 /** Warns about pods of brokers, controllers and ZooKeeper that are down, or that stay outdated after the deployment. */
 import type { V1Pod } from "@kubernetes/client-node";
-import { describePodSets } from "../../../components/podSets.ts";
+import { describePodSets } from "../../../components/podTemplates.ts";
 import { type PodJson, readPodStatus } from "../../../components/rollout/job/restart/nodePod.ts";
 import { isPodOutdated } from "../../../components/rollout/job/restart/revision.ts";
 import { RESTART_RUNBOOK } from "../../../components/rollout/job/restart/runbook.ts";

@@ -1,6 +1,6 @@
 /** Gives each pod set the label by which the restart plan refers to it. A role is not enough, because pools share one. */
 
-import { describePodSets, type PodSet } from "../../../components/podSets.ts";
+import { describePodSets, type PodSet } from "../../../components/podTemplates.ts";
 import { poolsInRestartOrder } from "../../../kafka/brokers/pools.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 

@@ -2,11 +2,11 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { findZoneLimitConflicts } from "../../../components/brokers/rules/selectors.ts";
+import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/nodeCounts.ts";
 import { controllerScheduling } from "../../../components/nodePlacement.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { zoneLimitFor } from "../../../components/shared/scheduling/zoneLimit.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
-import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/statefulNodes.ts";
 import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { type BrokerPool, ZONE_LABEL } from "../../../kafka/brokers/pools.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
+import { readClusterFromBrokers } from "../../../cli/import/brokers.ts";
+import { generateImportedStackFile } from "../../../cli/import/stackFile.ts";
 import { VERIFY_CHECKS } from "../../../components/verify/job/checks.ts";
-import { readClusterFromBrokers } from "../../../deploy/import/brokers.ts";
-import { generateImportedStackFile } from "../../../deploy/import/stackFile.ts";
 import { EMBEDDED_NODE_ZONE } from "../../../local/layout.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import {

@@ -4,8 +4,8 @@
  */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
+import { planBenchmarkJob, runBenchmarkJob } from "../../../cli/commands/benchmarkRun.ts";
 import { pollClusterMetrics } from "../../../components/monitoring/job/observe.ts";
-import { planBenchmarkJob, runBenchmarkJob } from "../../../deploy/commands/benchmarkRun.ts";
 import { createKafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { defaultKafkaImage, defaultKafkaVersion } from "../../../kafka/versions.ts";
 import { cacheFolder } from "../../../local/cache.ts";

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { isDeepStrictEqual } from "node:util";
 import type { SettingsInput } from "../../../components/schema.ts";
-import { listMultiStepProcedures } from "../../../deploy/next/steps.ts";
+import { listMultiStepProcedures } from "../../../deploy/steps/steps.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";

@@ -5,7 +5,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { generationSuffix, signingCaGeneration } from "../../../components/certificates/caRotation.ts";
-import { describePodSets } from "../../../components/podSets.ts";
+import { describePodSets } from "../../../components/podTemplates.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";

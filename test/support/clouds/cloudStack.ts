@@ -4,11 +4,11 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse, stringify } from "yaml";
+import { parseSetOverrides } from "../../../cli/commands/settingsFlags.ts";
+import { buildStackWorkingCopy } from "../../../cli/start/workingCopy.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { withValueAtPath } from "../../../components/shared/settings/path.ts";
-import { parseSetOverrides } from "../../../deploy/commands/settingsFlags.ts";
 import * as deploy from "../../../deploy/index.ts";
-import { buildStackWorkingCopy } from "../../../deploy/start/workingCopy.ts";
 import { ensurePulumiEngine } from "../../../local/index.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
 import { projectPath } from "../paths.ts";

@@ -1,8 +1,8 @@
 /** Kills `up` on the real command line, and continues as the documentation describes. */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
+import { EXIT_CODES } from "../../../cli/parser/exitCodes.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
-import { EXIT_CODES } from "../../../deploy/cli/exitCodes.ts";
 import { pollUntil } from "./kube.ts";
 import type { PlatformUnderTest } from "./platformUnderTest.ts";
 

@@ -1,5 +1,5 @@
 /** A fake cluster that answers the disk guard's requests for brokers, volumes and client quotas. */
-import type { ClientQuotaEntry } from "../../../components/balance/job/guard/quotas.ts";
+import type { ClientQuotaEntry } from "../../../kafka/admin/guardQuotas.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 
 interface Alteration {

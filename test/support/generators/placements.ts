@@ -6,7 +6,7 @@ import type {
   PartitionLoad,
   PartitionMove,
   PartitionPlacement,
-} from "../../../components/rollout/job/planner/model.ts";
+} from "../../../kafka/admin/placement.ts";
 
 export const brokersInRacks = (count: number, racks: number): BrokerCapacity[] =>
   Array.from({ length: count }, (_, id) => ({

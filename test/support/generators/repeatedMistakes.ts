@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { generateImportedStackFile } from "../../../cli/import/stackFile.ts";
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
-import { generateImportedStackFile } from "../../../deploy/import/stackFile.ts";
 import { readStackFileSettings } from "../../../stacks/settings/files/stackFile.ts";
 import {
   type LoadSettingsOptions,

@@ -1,5 +1,5 @@
 /** Generates synthetic clusters with skewed loads. The same seed always gives the same cluster. */
-import type { BrokerCapacity, PartitionLoad } from "../../../components/rollout/job/planner/model.ts";
+import type { BrokerCapacity, PartitionLoad } from "../../../kafka/admin/placement.ts";
 
 export const GIB = 2 ** 30;
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { evaluate } from "@marcbachmann/cel-js";
 import { parse } from "yaml";
-import { renderArgoCdHealth, renderFluxKustomization } from "../../../deploy/gitops/health.ts";
+import { renderArgoCdHealth, renderFluxKustomization } from "../../../cli/gitops/health.ts";
 
 /** The part of fengari that is used here. The package has no types. */
 interface Fengari {

@@ -17,7 +17,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { type KubeConfig, type KubernetesObject, KubernetesObjectApi, type V1Pod } from "@kubernetes/client-node";
 import { parseAllDocuments } from "yaml";
-import { IMAGE_ENVIRONMENT, IMAGE_PROJECT_FOLDER, IMAGE_PULUMI_FOLDER } from "../../../deploy/gitops/dockerfile.ts";
+import { IMAGE_ENVIRONMENT, IMAGE_PROJECT_FOLDER, IMAGE_PULUMI_FOLDER } from "../../../cli/gitops/dockerfile.ts";
 import { DEPLOYER_ACCOUNT, deployNamespaceOf, manifestFolder } from "../../../deploy/gitops/names.ts";
 import { ensurePulumiEngine } from "../../../local/index.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../../../local/versions.ts";

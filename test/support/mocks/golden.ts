@@ -1,7 +1,7 @@
 /** Formats a recording as readable text for the golden files, with each resource's type, dependencies and inputs. */
 import { createHash } from "node:crypto";
 import { stringify } from "yaml";
-import { sortManifestKeys } from "../../../deploy/render/manifests.ts";
+import { sortManifestKeys } from "../../../cli/render/manifests.ts";
 import type { Recording } from "./record.ts";
 import { redactSecretPaths } from "./recordedManifests.ts";
 import { type RecordedOptions, type RecordedResource, UNKNOWN_VALUE } from "./registration.ts";

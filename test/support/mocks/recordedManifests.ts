@@ -1,5 +1,5 @@
 /** Extracts the Kubernetes manifests from a recording, in the order in which `kubectl apply` needs them. */
-import { REDACTED_SECRET_VALUE, type RenderedManifest } from "../../../deploy/render/manifests.ts";
+import { REDACTED_SECRET_VALUE, type RenderedManifest } from "../../../cli/render/manifests.ts";
 import type { RecordedResource } from "./registration.ts";
 
 /** Returns the Kubernetes objects of a recording in dependency order, without the objects that are only read. */

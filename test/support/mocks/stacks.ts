@@ -1,7 +1,7 @@
 /** The stacks that are tested as a whole, such as this project's three stacks and each preset's production stack. */
 
+import type { RenderedManifest } from "../../../cli/render/manifests.ts";
 import type { Settings } from "../../../components/settings.ts";
-import type { RenderedManifest } from "../../../deploy/render/manifests.ts";
 import { type PlatformOutputs, registerPlatform } from "../../../stacks/platform.ts";
 import { PRESETS_BY_NAME, type PresetName } from "../../../stacks/presets/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";

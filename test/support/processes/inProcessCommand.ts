@@ -3,7 +3,7 @@
  * modules. Use a real process to test signals or standard input, or to run two commands at once.
  */
 import { mock } from "node:test";
-import { runCommandLine } from "../../../deploy/cli/main.ts";
+import { runCommandLine } from "../../../cli/main.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 
 export interface CommandResult {

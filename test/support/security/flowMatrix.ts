@@ -4,10 +4,10 @@
  * program.
  */
 
+import type { RenderedManifest } from "../../../cli/render/manifests.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { oneOffPodLabels } from "../../../deploy/cluster/cluster.ts";
-import type { RenderedManifest } from "../../../deploy/render/manifests.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { renderedManifests } from "../mocks/stacks.ts";
 import type { ConnectionEndpoint, PolicyLabels, PolicyManifest, PolicyPod } from "./networkPolicy.ts";

@@ -8,8 +8,8 @@ import {
   rollingZooKeeperStatefulSetSpec,
 } from "../../../compat/adapters/rollingUpdates.ts";
 import { readReleasedNamesTable } from "../../../compat/table.ts";
-import { brokerNodeSetArgs } from "../../../components/brokers/nodeSets.ts";
-import { buildAllNodeSetArgs } from "../../../components/nodeSets.ts";
+import { buildAllNodeSetArgs } from "../../../components/allNodeSets.ts";
+import { brokerNodeSetArgs } from "../../../components/brokers/roles.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { filterByKind, type PlatformObject } from "../../../components/shared/objects.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";

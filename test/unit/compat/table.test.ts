@@ -70,7 +70,7 @@ describe("the package", () => {
   });
 
   it("has no source outside compat/ that imports compat/", () => {
-    const folders = "{agent,bench,components,deploy,examples,kafka,local,provider,stacks,tools}";
+    const folders = "{agent,bench,cli,components,deploy,examples,kafka,local,provider,stacks,tools}";
     const exclude = (path: string) => path.endsWith("node_modules");
     const files = globSync(["*.{ts,mjs}", `${folders}/**/*.{ts,mjs}`], { cwd: projectPath("."), exclude });
     const importsCompat = /(?:from |import |import\(|require\()["`](?:\.[^"`]*\/compat\/|kafka-platform\/components\/)/;

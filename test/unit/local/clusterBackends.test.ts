@@ -4,14 +4,14 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parse, stringify } from "yaml";
-import { findRemediesForError } from "../../../deploy/engine/remedies.ts";
 import {
   componentsOmittedLocally,
   componentsToDeployLater,
   localClusterRequirements,
   requirementsForStart,
   tryLoadLocalSettings,
-} from "../../../deploy/start/local.ts";
+} from "../../../cli/start/local.ts";
+import { findRemediesForError } from "../../../deploy/engine/remedies.ts";
 import { assertStackFits } from "../../../local/containerSizing.ts";
 import { findContainerCluster } from "../../../local/containers/state.ts";
 import { deleteContainerCluster } from "../../../local/containers.ts";

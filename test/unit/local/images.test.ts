@@ -15,9 +15,9 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { setTimeout as sleep } from "node:timers/promises";
+import { localClusterRequirements } from "../../../cli/start/local.ts";
 import { renderZooKeeperJavaEnv } from "../../../components/zookeeper/zookeeper.ts";
 import { ZOOKEEPER_START_COMMAND } from "../../../components/zookeeper/zookeeperScripts.ts";
-import { localClusterRequirements } from "../../../deploy/start/local.ts";
 import {
   buildImageLayer,
   type ContainerImage,

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
+import { renderStackManifests } from "../../../cli/render/objects.ts";
 import { clusterWideBrokerConfig } from "../../../components/brokers/config/serverProperties.ts";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
-import { renderStackManifests } from "../../../deploy/render/objects.ts";
 import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { planPodChanges } from "../../../stacks/state/restartPlan.ts";
 import { findCodeBlocks } from "../../support/pages/codeBlocks.ts";

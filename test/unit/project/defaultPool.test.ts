@@ -28,14 +28,14 @@ function readsDefaultPool(source: string): boolean {
 /** The files that mean the default pool, each with its reason. */
 const ALLOWED: Readonly<Record<string, string>> = {
   "components/brokers/config/propertyGroups.ts": "thread counts are cluster-wide, and follow kafka.resources",
-  "components/brokers/nodeSets.ts": "builds the default pool",
-  "components/brokers/poolNodeSets.ts": "passes on the values that pools inherit",
+  "components/brokers/roles.ts": "builds the default pool",
+  "components/brokers/poolOverrides.ts": "passes on the values that pools inherit",
   "components/brokers/settings.ts": "checks that some pool has brokers",
   "components/brokers/votingPods.ts": "brokers vote only in stacks without pools",
   "components/monitoring/objects.ts": "checks whether a released program passed any storage",
-  "components/nodeSets.ts": "builds the default pool",
-  "deploy/import/stackFile.ts": "writes the default pool's settings",
-  "deploy/next/volumes.ts": "refuses stacks with pools",
+  "components/allNodeSets.ts": "builds the default pool",
+  "cli/import/stackFile.ts": "writes the default pool's settings",
+  "deploy/steps/volumes.ts": "refuses stacks with pools",
   "kafka/quorum.ts": "brokers vote only in stacks without pools",
   "stacks/clusterCheck/rules/storage.ts": "other components inherit kafka.storage.class",
   "stacks/settings/resolve.ts": "derives kafka.heap",
@@ -56,7 +56,9 @@ describe("the settings of the default pool", () => {
   });
 
   it("are read only where that pool is meant", () => {
-    const files = globSync(["*.ts", "{agent,components,deploy,kafka,provider,stacks}/**/*.ts"], { cwd: PROJECT_ROOT });
+    const files = globSync(["*.ts", "{agent,cli,components,deploy,kafka,provider,stacks}/**/*.ts"], {
+      cwd: PROJECT_ROOT,
+    });
     const readers = files.filter((file) => {
       const source = readFileSync(projectPath(file), "utf8");
       return !file.startsWith("kafka/brokers/") && /\bkafka[.:;?]/.test(source) && readsDefaultPool(source);

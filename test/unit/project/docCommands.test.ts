@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isGroup, isVisible } from "../../../deploy/cli/definition.ts";
-import { optionsOf, scanCommandLine } from "../../../deploy/cli/scan.ts";
+import { isGroup, isVisible } from "../../../cli/parser/definition.ts";
+import { optionsOf, scanCommandLine } from "../../../cli/parser/scan.ts";
 import { projectPath } from "../../support/paths.ts";
 
 const pages = [

@@ -6,7 +6,7 @@ import { groupBy } from "../../../kafka/values/lists.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../../support/paths.ts";
 
-const SOURCES = ["*.ts", "{agent,bench,components,deploy,kafka,local,provider,stacks,tools}/**/*.ts"];
+const SOURCES = ["*.ts", "{agent,bench,cli,components,deploy,kafka,local,provider,stacks,tools}/**/*.ts"];
 const IMPORT = /^(?:import|export)\s(?:[^;]*?from )?"(\.[^"]+)";/gm;
 const FILES = SOURCES.flatMap((pattern) => globSync(pattern, { cwd: PROJECT_ROOT }));
 const textOf = (file: string): string => readFileSync(projectPath(file), "utf8");
@@ -37,11 +37,13 @@ function circleIn(imports: ReadonlyMap<string, readonly string[]>): string[] | u
 const EDGES = FILES.flatMap((file) => imported(file).map((next) => [file, next] as const));
 
 /** The layers, lowest first. Folders in the same layer must not import each other. */
-const LAYERS = [["kafka/"], ["components/shared/"], ["components/"], ["agent/", "stacks/"], ["deploy/"]];
+const LAYERS = [["kafka/"], ["components/shared/"], ["components/"], ["agent/", "stacks/"], ["deploy/"], ["cli/"]];
 const folderOf = (file: string) => LAYERS.flat().find((folder) => file.startsWith(folder));
 const layerOf = (file: string) => LAYERS.findIndex((row) => row.includes(folderOf(file) ?? ""));
 const mayImport = (from: string, to: string): boolean =>
   layerOf(from) === -1 || layerOf(to) === -1 || folderOf(from) === folderOf(to) || layerOf(to) < layerOf(from);
+/** Earlier releases documented running this file by its path. */
+const RELEASED_ENTRY = "deploy/commands/deploy.ts";
 
 const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
 
@@ -52,8 +54,8 @@ describe("imports", () => {
     assert.equal(circleIn(imports)?.join(" → "), undefined);
   });
 
-  it("point only to lower layers, in the order deploy, agent and stacks, components, components/shared, kafka", () => {
-    const upwards = EDGES.filter(([from, to]) => !mayImport(from, to));
+  it("point only to lower layers, in the order cli, deploy, agent and stacks, components, components/shared, kafka", () => {
+    const upwards = EDGES.filter(([from, to]) => !mayImport(from, to) && from !== RELEASED_ENTRY);
     assert.deepEqual(
       upwards.map((edge) => edge.join(" → ")),
       [],

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
+import { renderStackManifests } from "../../../cli/render/objects.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
-import { renderStackManifests } from "../../../deploy/render/objects.ts";
 import { findCodeBlocks } from "../../support/pages/codeBlocks.ts";
 import { projectPath } from "../../support/paths.ts";
 import { stackWithListeners, withApps, withLegacy, withOffice } from "../../support/settings/additionalListeners.ts";

@@ -31,7 +31,7 @@ const otherPages = (): string[] =>
   globSync(
     [
       "*.md",
-      "{agent,bench,compat,components,deploy,examples,kafka,local,provider,stacks,test,tools}/**/README.md",
+      "{agent,bench,cli,compat,components,deploy,examples,kafka,local,provider,stacks,test,tools}/**/README.md",
       "bench/results.md",
       "test/reliability.md",
     ],
@@ -62,7 +62,9 @@ describe("pages", () => {
   });
 
   it("exist if the source code refers to them, for example in a message", () => {
-    const sources = globSync("{agent,bench,components,deploy,kafka,local,stacks}/**/*.{ts,sh}", { cwd: PROJECT_ROOT });
+    const sources = globSync("{agent,bench,cli,components,deploy,kafka,local,stacks}/**/*.{ts,sh}", {
+      cwd: PROJECT_ROOT,
+    });
     const named = sources.flatMap((file) =>
       [...text(file).matchAll(/(?<![\w/])docs\/[\w/-]+\.md/g)].map(([page]) => ({ file, page })),
     );

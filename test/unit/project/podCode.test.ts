@@ -26,7 +26,7 @@ function reachableFrom(entries: readonly string[], skip: (file: string) => boole
 describe("code that runs in pods", () => {
   const inPods = () => reachableFrom(findFiles("agent/podMain.ts", "components/*/job/{index,*/main}.ts"));
   const outsidePods = () =>
-    reachableFrom(findFiles("index.ts", "{deploy,local,provider,stacks}/**/*.ts"), isInJobFolder);
+    reachableFrom(findFiles("index.ts", "{cli,deploy,local,provider,stacks}/**/*.ts"), isInJobFolder);
 
   it("is under its component's job/ folder, unless the program or a command imports it too", () => {
     const podFiles = [...inPods()].filter((file) => /^components\/(?!shared\/)/.test(file));

@@ -17,7 +17,7 @@ describe("docs/rules.md", () => {
   let listed: string[];
 
   before(() => {
-    source = globSync("{agent,components,deploy,kafka,provider,stacks}/**/*.ts", { cwd: PROJECT_ROOT })
+    source = globSync("{agent,cli,components,deploy,kafka,provider,stacks}/**/*.ts", { cwd: PROJECT_ROOT })
       .map((file) => readFileSync(projectPath(file), "utf8"))
       .join("\n");
     const page = readFileSync(projectPath("docs/rules.md"), "utf8");

@@ -2,11 +2,11 @@
 
 import { ScramMechanisms } from "@platformatic/kafka";
 import { formatAcl } from "../../../../kafka/access/acl.ts";
+import { withoutGuardQuotas } from "../../../../kafka/admin/guardQuotas.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { readConsumerGroups } from "../../../../kafka/client/groupOffsets.ts";
 import { describeErrorCode } from "../../../../kafka/client/retry.ts";
 import { KAFKA_INTERNAL_TOPICS } from "../../../../kafka/internalTopics.ts";
-import { withoutGuardQuotas } from "../../../balance/job/guard/quotas.ts";
 import { readActualTopics } from "../../../topics/job/observe.ts";
 import { DISABLED_SCRAM_ITERATIONS } from "../../../users/job/disabledCredential.ts";
 import { readAclsByPrincipal } from "../../../users/job/observe.ts";

@@ -1,15 +1,15 @@
 /** Pure functions that decide when the disk guard throttles producers and when it expands a volume. */
 
+import { roundToDiskGuardQuotaRate } from "../../../../kafka/admin/guardQuotas.ts";
+import type { BrokerVolume } from "../../../../kafka/admin/logDirs.ts";
 import {
   DISK_GUARD_RELEASE_FACTOR,
   expandBelowFreePercent,
   minDiskGuardThreshold,
 } from "../../../../kafka/diskHeadroom.ts";
-import type { BrokerVolume } from "../../../rollout/job/reassign/volumes.ts";
-import type { VolumeClaim } from "../../../rollout/job/volumes/claims.ts";
-import { parseClaimBytes } from "../../../rollout/job/volumes/claims.ts";
+import type { VolumeClaim } from "../../../shared/runtime/claims.ts";
+import { parseClaimBytes } from "../../../shared/runtime/claims.ts";
 import { DEFAULT_THROTTLE_PACING, minProducerRate, nextLowerProducerRate } from "./pacing.ts";
-import { roundToDiskGuardQuotaRate } from "./quotas.ts";
 
 /**
  * The figures that the guard keeps for a volume. The individual replica sizes of a large cluster would not fit into its

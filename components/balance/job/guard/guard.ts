@@ -3,12 +3,12 @@
  * producers before a volume is full.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { readBrokerVolume, totalReplicaBytes } from "../../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeError, isTransientError } from "../../../../kafka/client/retry.ts";
 import { DISK_GUARD_RELEASE_FACTOR } from "../../../../kafka/diskHeadroom.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
-import { readBrokerVolume, totalReplicaBytes } from "../../../rollout/job/reassign/volumes.ts";
 import type { VolumeClaimClient } from "../../../rollout/job/volumes/kubernetes.ts";
 import type { DiskGuardInput } from "../input.ts";
 import { ClaimResizer } from "./claimSizes.ts";
@@ -18,7 +18,7 @@ import { DEFAULT_THROTTLE_PACING } from "./pacing.ts";
 import { StaleThrottleCleaner } from "./staleThrottles.ts";
 import { ProducerThrottle, type ProducerThrottleResult } from "./throttle.ts";
 
-export { readClientQuotas, setGuardProducerRate } from "./quotaRequests.ts";
+export { readClientQuotas, setGuardProducerRate } from "../../../../kafka/admin/quotaRequests.ts";
 
 /** A broker that hangs must not keep the guard from checking the other brokers. */
 const RESPONSE_TIMEOUT_MS = 3_000;

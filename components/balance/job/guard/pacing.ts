@@ -7,12 +7,13 @@
  * most 22 s of the rate, plus one request from each producer that shares it. After one step down, the wait is at most
  * `22 s / STEP_DOWN_RATIO - 10 s + BURST_SECONDS`, which is less than 50 s.
  */
+
+import { roundToDiskGuardQuotaRate } from "../../../../kafka/admin/guardQuotas.ts";
 import {
   DEFAULT_MAX_MESSAGE_BYTES,
   listRecordSizeLimits,
   type RecordSizeSettingsView,
 } from "../../../../kafka/recordSizes.ts";
-import { roundToDiskGuardQuotaRate } from "./quotas.ts";
 
 export interface ThrottlePacing {
   /** The total bytes of one request from each producer that shares a user and client id. */

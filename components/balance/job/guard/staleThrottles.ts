@@ -4,8 +4,9 @@
  *
  * The guard does not use the Lease, because its holder may be a restart Job that waits for exactly those replicas.
  */
+
+import { hasThrottleRate, removeThrottleRates } from "../../../../kafka/admin/throttle.ts";
 import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
-import { hasThrottleRate, removeThrottleRates } from "../../../rollout/job/reassign/throttle.ts";
 
 const CHECK_INTERVAL_MS = 60_000;
 /**

@@ -1,10 +1,7 @@
 /**
  * Sets the producer rate that the free disk space requires, and times each change so that no producer has to wait long.
  */
-import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
-import { isNearThreshold, nextProducerRate, type VolumeUsage } from "./decision.ts";
-import { minProducerRate, type ThrottlePacing } from "./pacing.ts";
-import { alterProducerQuotas, readClientQuotas, setGuardProducerRate } from "./quotaRequests.ts";
+
 import {
   type ClientQuotaEntry,
   currentDiskGuardProducerRate,
@@ -12,7 +9,11 @@ import {
   hasMarkerQuotas,
   listExemptProducers,
   producerQuotaKeys,
-} from "./quotas.ts";
+} from "../../../../kafka/admin/guardQuotas.ts";
+import { alterProducerQuotas, readClientQuotas, setGuardProducerRate } from "../../../../kafka/admin/quotaRequests.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { isNearThreshold, nextProducerRate, type VolumeUsage } from "./decision.ts";
+import { minProducerRate, type ThrottlePacing } from "./pacing.ts";
 
 export interface ProducerThrottleResult {
   /** The rates before and after the check, in bytes per second. A rate is undefined if producers are not throttled. */

@@ -2,7 +2,7 @@
  * The planner's working copy of which broker holds which replica. Totals are updated incrementally, so planning 100,000
  * replicas takes only seconds.
  */
-import type { BrokerCapacity, PartitionLoad, PartitionMove } from "./model.ts";
+import type { BrokerCapacity, PartitionLoad, PartitionMove } from "../../../../kafka/admin/placement.ts";
 
 /** A broker's load for one resource, and the range that the load should be in. */
 export interface BrokerResourceUsage {

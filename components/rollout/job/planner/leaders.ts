@@ -2,6 +2,8 @@
  * Changes preferred leaders when a broker leads too many partitions or sends too much traffic. This does not copy any
  * data.
  */
+
+import type { BalanceGoals } from "../../../../kafka/admin/placement.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import {
   getOrCreate,
@@ -11,7 +13,6 @@ import {
   type PlannedPartition,
   type ReplicaAssignment,
 } from "./assignment.ts";
-import type { BalanceGoals } from "./model.ts";
 
 /** Returns the bytes per second that a partition's leader sends to consumers and followers. */
 export const leaderOutboundRate = ({ partition: { read, write, replicas } }: PlannedPartition): number =>

@@ -2,6 +2,8 @@
  * Computes the target load range of each broker, and the minimum number of bytes that any plan must copy to reach those
  * ranges.
  */
+
+import type { BalanceGoals } from "../../../../kafka/admin/placement.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import {
   BALANCED_RESOURCES,
@@ -10,7 +12,6 @@ import {
   type PlannedPartition,
   type ReplicaAssignment,
 } from "./assignment.ts";
-import type { BalanceGoals } from "./model.ts";
 
 /**
  * A broker below this fraction of the average receives replicas. A tighter lower bound would copy up to 25 % more data.

@@ -3,10 +3,7 @@
  * are pure. A plan never puts two replicas of a partition on one broker, and never leaves a partition in fewer racks
  * than necessary.
  */
-import { sum } from "../../../../kafka/values/lists.ts";
-import { brokerLimitViolation, type PlannedBroker, ReplicaAssignment } from "./assignment.ts";
-import { balanceLeaders, balanceLeadersOfMovedPartitions, leaderOutboundRate, partitionsLedBy } from "./leaders.ts";
-import { minBytesToCopy, setBrokerLoadLimits } from "./limits.ts";
+
 import type {
   BalanceGoals,
   BalancePlan,
@@ -15,7 +12,11 @@ import type {
   PartitionLoad,
   PartitionMove,
   PlacementPlan,
-} from "./model.ts";
+} from "../../../../kafka/admin/placement.ts";
+import { sum } from "../../../../kafka/values/lists.ts";
+import { brokerLimitViolation, type PlannedBroker, ReplicaAssignment } from "./assignment.ts";
+import { balanceLeaders, balanceLeadersOfMovedPartitions, leaderOutboundRate, partitionsLedBy } from "./leaders.ts";
+import { minBytesToCopy, setBrokerLoadLimits } from "./limits.ts";
 import { placeReplicas, removeExcessReplicas } from "./place.ts";
 import { countRepairedReplicas, findUnevenlySpreadPartitions, repairRackSpread } from "./racks.ts";
 import { MOVE_OVERHEAD_BYTES, moveUntilWithinLimits } from "./relieve.ts";

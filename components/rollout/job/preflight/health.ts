@@ -3,6 +3,12 @@
  * partition must be writable, fully replicated and not being reassigned.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
+import {
+  type ClusterState,
+  formatTopicPartition,
+  type PartitionState,
+  readClusterState,
+} from "../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeErrorCode } from "../../../../kafka/client/retry.ts";
@@ -11,7 +17,6 @@ import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { MAX_QUORUM_LAG_MS } from "../../../brokers/job/sidecar/rules.ts";
 import { type RemainingBrokerOptions, remainingBrokerIds, toRemainingBrokers } from "../reassign/remaining.ts";
-import { type ClusterState, formatTopicPartition, type PartitionState, readClusterState } from "../reassign/state.ts";
 
 /** Lagging replicas on brokers that are being removed are ignored. */
 export type ClusterHealthOptions = RemainingBrokerOptions;

@@ -2,7 +2,7 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import type { ApiJson } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
-import type { ContainerStatus } from "./containerState.ts";
+import type { ContainerStatus } from "../../../shared/runtime/containerState.ts";
 import { splitWords } from "./splitWords.ts";
 
 /** One container of the image check. */

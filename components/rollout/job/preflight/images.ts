@@ -13,14 +13,14 @@ import { IMAGE_DOWNLOAD_MS } from "../../../shared/availability.ts";
 import { IMAGE_CHECK_APP, IMAGE_CHECK_LABEL } from "../../../shared/labels.ts";
 import type { KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
-import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import {
   type ContainerStatus,
   hasPulledImage,
   imagePullRemedy,
   isImagePullFailing,
   type PodApiResponse,
-} from "./containerState.ts";
+} from "../../../shared/runtime/containerState.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import {
   type CheckedPod,
   describeMissingFiles,

@@ -1,4 +1,6 @@
 /** Finds and cordons the brokers that a deployment removes. */
+
+import { type LiveBroker, readClusterState } from "../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeError, type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
@@ -18,7 +20,6 @@ import {
   type RemainingBrokers,
   remainingBrokerIds,
 } from "../reassign/remaining.ts";
-import { type LiveBroker, readClusterState } from "../reassign/state.ts";
 import { hostnameResolves } from "./domain.ts";
 import type { PreflightOptions } from "./options.ts";
 

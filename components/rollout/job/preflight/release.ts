@@ -4,6 +4,7 @@
  * would then no longer start.
  */
 import { ConfigSources } from "@platformatic/kafka";
+import { readClusterState } from "../../../../kafka/admin/clusterState.ts";
 import { fetchApiVersions, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
 import {
@@ -13,7 +14,6 @@ import {
   metadataVersionLevel,
 } from "../../../../kafka/features.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
-import { readClusterState } from "../reassign/state.ts";
 
 /** From this metadata version on, a broker exits at startup if a topic sets a smaller segment size (KIP-1030). */
 const SEGMENT_LIMIT = { key: "segment.bytes", least: 1_048_576, since: metadataVersionLevel("4.1-IV0") ?? 0 };

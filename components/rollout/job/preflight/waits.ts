@@ -1,5 +1,8 @@
 /** The steps in which the preflight waits for the cluster to answer and to become healthy. */
 import { setTimeout as sleep } from "node:timers/promises";
+import { readClusterState } from "../../../../kafka/admin/clusterState.ts";
+import { throttleRunningMoves } from "../../../../kafka/admin/throttle.ts";
+import { ThrottledReplicaLists } from "../../../../kafka/admin/throttledReplicas.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import {
   backoffDelayMs,
@@ -9,9 +12,6 @@ import {
 } from "../../../../kafka/client/retry.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { removeThrottlesWithRetry } from "../reassign/mover.ts";
-import { readClusterState } from "../reassign/state.ts";
-import { throttleRunningMoves } from "../reassign/throttle.ts";
-import { ThrottledReplicaLists } from "../reassign/throttledReplicas.ts";
 import { createAbsentBrokerTracker } from "./absent.ts";
 import { findEnsembleProblems, isEnsembleServing } from "./ensemble.ts";
 import { checkClusterHealth, findProgressingMoves } from "./health.ts";

@@ -7,6 +7,9 @@
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
+import type { LiveBroker } from "../../../../kafka/admin/clusterState.ts";
+import { alterBrokerConfigs, type ConfigAlteration, readBrokerConfigs } from "../../../../kafka/admin/configs.ts";
+import type { BrokerCapacity } from "../../../../kafka/admin/placement.ts";
 import {
   ADMIN_OPERATION_TIMEOUT_MS,
   fetchApiVersions,
@@ -15,10 +18,7 @@ import {
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { METADATA_VERSION_FEATURE, metadataVersionLevel } from "../../../../kafka/features.ts";
 import { LEAVING_BROKER_CONFIG } from "../../../brokers/sidecarContract.ts";
-import type { BrokerCapacity } from "../planner/model.ts";
-import { alterBrokerConfigs, type ConfigAlteration, readBrokerConfigs } from "./configs.ts";
 import { listRegisteredBrokers } from "./registered.ts";
-import type { LiveBroker } from "./state.ts";
 
 const CORDON_KEY = "cordoned.log.dirs";
 const LOG_DIRS = "log.dirs";

@@ -4,6 +4,18 @@
  * an interrupted run can simply be repeated.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { type ClusterState, formatTopicPartition, readClusterState } from "../../../../kafka/admin/clusterState.ts";
+import { addedReplicaIds, type PartitionMove, type PartitionPlacement } from "../../../../kafka/admin/placement.ts";
+import {
+  describeThrottleRates,
+  foreignThrottleRates,
+  readThrottleRates,
+  removeThrottlesIfIdle,
+  type ThrottleContext,
+  throttleMoves,
+  throttleRunningMoves,
+} from "../../../../kafka/admin/throttle.ts";
+import { ThrottledReplicaLists } from "../../../../kafka/admin/throttledReplicas.ts";
 import { chunkBySize } from "../../../../kafka/client/chunks.ts";
 import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import {
@@ -16,18 +28,6 @@ import {
 import { groupBy } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
-import { addedReplicaIds, type PartitionMove, type PartitionPlacement } from "../planner/model.ts";
-import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
-import {
-  describeThrottleRates,
-  foreignThrottleRates,
-  readThrottleRates,
-  removeThrottlesIfIdle,
-  type ThrottleContext,
-  throttleMoves,
-  throttleRunningMoves,
-} from "./throttle.ts";
-import { ThrottledReplicaLists } from "./throttledReplicas.ts";
 
 export interface ReassignmentOptions {
   readonly retry: RetryOptions;

@@ -2,9 +2,10 @@
  * Predicts the size of the volumes of new brokers. Such a volume starts with the size that its StatefulSet was created
  * with. The deployment then expands it to the declared size, and the disk guard to the size of the others in its pool.
  */
-import type { BrokerCapacity } from "../planner/model.ts";
+
+import type { BrokerVolume } from "../../../../kafka/admin/logDirs.ts";
+import type { BrokerCapacity } from "../../../../kafka/admin/placement.ts";
 import { brokerPoolPath, declaredBytesById, type RemainingBrokers } from "./remaining.ts";
-import type { BrokerVolume } from "./volumes.ts";
 
 /** Volumes of the same requested size can report slightly different sizes. */
 const SAME_SIZE_RATIO = 0.95;

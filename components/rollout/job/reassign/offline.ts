@@ -1,7 +1,8 @@
 /** Finds the partitions whose records are only on removed brokers that have stopped. */
+
+import { type ClusterState, formatTopicPartition, type PartitionState } from "../../../../kafka/admin/clusterState.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBrokerIds } from "./remaining.ts";
-import { type ClusterState, formatTopicPartition, type PartitionState } from "./state.ts";
 
 export function listOfflinePartitions(
   { brokers, partitions }: ClusterState,

@@ -4,24 +4,24 @@
  */
 
 import { VERIFY_TOPIC } from "../../../../kafka/access/platformUsers.ts";
+import { readClusterLoad, readLoadForMoves } from "../../../../kafka/admin/clusterLoad.ts";
+import { type ClusterState, formatTopicPartition, readClusterState } from "../../../../kafka/admin/clusterState.ts";
+import { findBrokersWithoutRoom } from "../../../../kafka/admin/logDirs.ts";
+import type { PartitionMove, PartitionPlacement, PlacementPlan } from "../../../../kafka/admin/placement.ts";
+import type { ThrottleContext } from "../../../../kafka/admin/throttle.ts";
 import { fetchApiVersions, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { METADATA_VERSION_FEATURE } from "../../../../kafka/features.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
-import type { PartitionMove, PartitionPlacement, PlacementPlan } from "../planner/model.ts";
 import { planDrain, planScaleUp } from "../planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "./cordon.ts";
-import { readClusterLoad, readLoadForMoves } from "./load.ts";
 import { type ReassignmentOptions, runReassignmentLoop, startReassignments } from "./mover.ts";
 import { findPendingExpansion, withExpandedCapacity } from "./newVolumeSizes.ts";
 import { listOfflinePartitions } from "./offline.ts";
 import { declaredBytesById, formatVolumeSizeSettings, type RemainingBrokers, remainingBrokerIds } from "./remaining.ts";
-import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
-import type { ThrottleContext } from "./throttle.ts";
 import { ReplicationThrottleBudget } from "./throttledWrites.ts";
-import { findBrokersWithoutRoom } from "./volumes.ts";
 
 export interface BrokerDrainOptions extends ReassignmentOptions {
   /**

@@ -1,8 +1,8 @@
 /** Lists the brokers that belong to the cluster, including brokers that are down. */
 import { UnsupportedApiError } from "@platformatic/kafka";
+import type { ClusterState } from "../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeErrorCode, TransientError } from "../../../../kafka/client/retry.ts";
-import type { ClusterState } from "./state.ts";
 
 /** Returns the ids of all registered brokers, or undefined before Kafka 4.0, which cannot list them. */
 export async function listRegisteredBrokers(cluster: KafkaClusterClient): Promise<number[] | undefined> {

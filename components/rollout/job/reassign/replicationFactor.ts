@@ -1,18 +1,18 @@
 /** Changes the replication factor of topics, after checking that the brokers can hold the replicas. */
 
+import { readLoadForMoves } from "../../../../kafka/admin/clusterLoad.ts";
+import { type ClusterState, formatTopicPartition, readClusterState } from "../../../../kafka/admin/clusterState.ts";
+import { findDiskSpaceShortages } from "../../../../kafka/admin/logDirs.ts";
+import { addedReplicaIds, type PartitionMove } from "../../../../kafka/admin/placement.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
-import { addedReplicaIds, type PartitionMove } from "../planner/model.ts";
 import { planReplicationFactors } from "../planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "./cordon.ts";
-import { readLoadForMoves } from "./load.ts";
 import type { ReassignmentOptions } from "./mover.ts";
 import { type BrokerDrainOptions, reassignAndWait } from "./reassign.ts";
 import { findDownBrokers } from "./registered.ts";
-import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
 import { ReplicationThrottleBudget } from "./throttledWrites.ts";
-import { findDiskSpaceShortages } from "./volumes.ts";
 
 const DISK_SPACE_REMEDY =
   "raise kafka.storage.data (or storage.data in the pools of these brokers) in a separate deployment first, or shorten retention; if the disk is shared with other data, allow the rule preflight";

@@ -2,12 +2,13 @@
  * Works out whether new replicas can catch up under a throttle, given the rate at which producers write to the
  * throttled partitions. It sends no requests.
  */
+
+import { formatTopicPartition } from "../../../../kafka/admin/clusterState.ts";
+import { addedReplicaIds, type PartitionLoad, type PartitionMove } from "../../../../kafka/admin/placement.ts";
+import { MAX_THROTTLED_PARTITIONS } from "../../../../kafka/admin/throttledReplicas.ts";
 import { groupBy } from "../../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
-import { addedReplicaIds, type PartitionLoad, type PartitionMove } from "../planner/model.ts";
-import { formatTopicPartition } from "./state.ts";
-import { MAX_THROTTLED_PARTITIONS } from "./throttledReplicas.ts";
 
 /**
  * The traffic, in bytes per second, that counts against one of a broker's two rates before it copies any existing

@@ -4,11 +4,11 @@
  * growing batches, and the smallest first, because these have the fewest writes that could be delayed.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import { formatTopicPartition } from "../../../../kafka/admin/clusterState.ts";
+import { readBrokerVolume } from "../../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeError, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { LeaseLostError } from "../../../shared/runtime/lease.ts";
-import { formatTopicPartition } from "../reassign/state.ts";
-import { readBrokerVolume } from "../reassign/volumes.ts";
 import { electLeaders } from "../settle/leaders.ts";
 
 const BATCH_PAUSE_MS = 1_000;

@@ -2,7 +2,7 @@
 import type { V1Pod } from "@kubernetes/client-node";
 import { toTextLog } from "../../../shared/logs/textLog.ts";
 import type { KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
-import { type ContainerStatus, isContainerFailing, ranOutOfMemory } from "../preflight/containerState.ts";
+import { type ContainerStatus, isContainerFailing, ranOutOfMemory } from "../../../shared/runtime/containerState.ts";
 
 /** A reason why a pod is unlikely to become Ready by itself. */
 export type PodFault = "failing" | "unschedulable" | "rejected";

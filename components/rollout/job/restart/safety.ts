@@ -3,6 +3,7 @@
  * half a minute after its server has failed.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
+import { formatTopicPartition } from "../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeError, describeErrorCode, TransientError } from "../../../../kafka/client/retry.ts";
@@ -11,7 +12,6 @@ import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { brokerStopBlockers, MAX_QUORUM_LAG_MS, topicsNeedingMinIsrCheck } from "../../../brokers/job/sidecar/rules.ts";
 import { formatBrokerIds } from "../reassign/remaining.ts";
-import { formatTopicPartition } from "../reassign/state.ts";
 
 export interface ControllerState {
   /** The node id of the active controller. */

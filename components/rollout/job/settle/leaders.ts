@@ -1,5 +1,6 @@
 /** Makes the preferred replica of each partition its leader again, if that replica is in sync. */
 
+import { formatTopicPartition, type PartitionState, readClusterState } from "../../../../kafka/admin/clusterState.ts";
 import { chunkBySize } from "../../../../kafka/client/chunks.ts";
 import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import {
@@ -9,7 +10,6 @@ import {
   TransientError,
 } from "../../../../kafka/client/retry.ts";
 import { groupBy } from "../../../../kafka/values/lists.ts";
-import { formatTopicPartition, type PartitionState, readClusterState } from "../reassign/state.ts";
 
 const PARTITIONS_PER_REQUEST = 1_000;
 const NOT_NEEDED = 84;

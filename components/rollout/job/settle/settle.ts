@@ -3,6 +3,7 @@
  * spreads partitions onto new brokers, elects the preferred leaders and unregisters removed brokers.
  */
 
+import { type ClusterState, formatTopicPartition, readClusterState } from "../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { addQuorumVoters, type DesiredVoters, removeQuorumVoters } from "../../../../kafka/client/voters.ts";
@@ -21,7 +22,6 @@ import {
   remainingBrokerIds,
   toRemainingBrokers,
 } from "../reassign/remaining.ts";
-import { type ClusterState, formatTopicPartition, readClusterState } from "../reassign/state.ts";
 import { electPreferredLeaders } from "./leaders.ts";
 import { prepareDynamicQuorum } from "./prepareQuorum.ts";
 import { unregisterRemovedBrokers } from "./unregister.ts";

@@ -6,9 +6,9 @@
 
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { type DesiredClaimSize, nextClaimExpansionStep, parseClaimBytes } from "../../../shared/runtime/claims.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import { type DesiredClaimSize, nextClaimExpansionStep, parseClaimBytes } from "./claims.ts";
 import type { VolumeClaimClient } from "./kubernetes.ts";
 
 /** The report that `--json` prints. */

@@ -2,7 +2,7 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { ApiJson } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
-import type { VolumeClaim } from "./claims.ts";
+import type { VolumeClaim } from "../../../shared/runtime/claims.ts";
 
 export interface VolumeClaimClient {
   /** @returns undefined if the claim does not exist */

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { type PodWorkload, toPodWorkload } from "../../../../components/additions/objects.ts";
 import type { PodTemplate } from "../../../../components/additions/podTemplate.ts";
-import { describePodTemplates } from "../../../../components/podSets.ts";
+import { describePodTemplates } from "../../../../components/podTemplates.ts";
 import { filterByKind, listKubernetesObjects, listWorkloads } from "../../../../components/shared/objects.ts";
 import { getAtPath, type JsonObject } from "../../../../components/shared/settings/path.ts";
 import { parseCpuCores } from "../../../../kafka/values/units.ts";

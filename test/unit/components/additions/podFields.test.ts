@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { toPodWorkload } from "../../../../components/additions/objects.ts";
-import { describePodSets } from "../../../../components/podSets.ts";
+import { describePodSets } from "../../../../components/podTemplates.ts";
 import { listKubernetesObjects } from "../../../../components/shared/objects.ts";
 import { HARDENED_POD_SPEC } from "../../../../components/shared/pod.ts";
 import { getAtPath, type JsonObject } from "../../../../components/shared/settings/path.ts";

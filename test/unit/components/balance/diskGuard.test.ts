@@ -18,8 +18,8 @@ import {
   LEGACY_GUARD_RATES,
   listExemptProducers,
   withoutGuardQuotas,
-} from "../../../../components/balance/job/guard/quotas.ts";
-import { type BrokerVolume, computeBrokerCapacities } from "../../../../components/rollout/job/reassign/volumes.ts";
+} from "../../../../kafka/admin/guardQuotas.ts";
+import { type BrokerVolume, computeBrokerCapacities } from "../../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { quotaEntry as entry } from "../../../support/fakes/diskGuardCluster.ts";
 

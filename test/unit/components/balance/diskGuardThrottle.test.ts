@@ -9,13 +9,13 @@ import {
   DEFAULT_THROTTLE_PACING,
   minProducerRate,
 } from "../../../../components/balance/job/guard/pacing.ts";
-import { removeGuardQuotas } from "../../../../components/balance/job/guard/quotaRequests.ts";
+import { startReadinessServer } from "../../../../components/shared/runtime/readinessServer.ts";
 import {
   currentDiskGuardProducerRate,
   LEGACY_GUARD_RATES,
   withoutGuardQuotas,
-} from "../../../../components/balance/job/guard/quotas.ts";
-import { startReadinessServer } from "../../../../components/shared/runtime/readinessServer.ts";
+} from "../../../../kafka/admin/guardQuotas.ts";
+import { removeGuardQuotas } from "../../../../kafka/admin/quotaRequests.ts";
 import { createKafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { DiskGuardCluster, quotaEntry } from "../../../support/fakes/diskGuardCluster.ts";
 

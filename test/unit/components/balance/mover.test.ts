@@ -6,8 +6,8 @@ import {
   findBalanceHealthProblem,
 } from "../../../../components/balance/job/mover.ts";
 import { PartitionMoveQueue, splitMoveIntoSteps } from "../../../../components/balance/job/queue.ts";
-import type { PartitionMove } from "../../../../components/rollout/job/planner/model.ts";
-import type { ClusterState, PartitionState } from "../../../../components/rollout/job/reassign/state.ts";
+import type { ClusterState, PartitionState } from "../../../../kafka/admin/clusterState.ts";
+import type { PartitionMove } from "../../../../kafka/admin/placement.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 
 const move = (partition: number, from: number[], replicas: number[], bytes = 10): PartitionMove => ({

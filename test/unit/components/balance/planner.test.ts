@@ -1,13 +1,8 @@
 import assert from "node:assert/strict";
 import { createBalanceGoals, isWorthBalancing } from "../../../../components/balance/job/goals.ts";
 import { formatBalancePlan } from "../../../../components/balance/job/table.ts";
-import type {
-  BrokerCapacity,
-  BrokerLoad,
-  PartitionLoad,
-  PartitionMove,
-} from "../../../../components/rollout/job/planner/model.ts";
 import { planBalance } from "../../../../components/rollout/job/planner/plan.ts";
+import type { BrokerCapacity, BrokerLoad, PartitionLoad, PartitionMove } from "../../../../kafka/admin/placement.ts";
 import { propertyRunCount } from "../../../support/generators/runCount.ts";
 import {
   GIB,

@@ -4,9 +4,9 @@ import fc from "fast-check";
 import { createBalanceGoals } from "../../../../components/balance/job/goals.ts";
 import { formatBalancePlan } from "../../../../components/balance/job/table.ts";
 import { canMoveReplica, ReplicaAssignment } from "../../../../components/rollout/job/planner/assignment.ts";
-import type { BrokerCapacity, PartitionLoad } from "../../../../components/rollout/job/planner/model.ts";
 import { planBalance, planRackRepair } from "../../../../components/rollout/job/planner/plan.ts";
 import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
+import type { BrokerCapacity, PartitionLoad } from "../../../../kafka/admin/placement.ts";
 import { GIB, runBalanceCommand } from "../../../support/agent/replicaCommands.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 import {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
+import { configureBenchmarkPod, planBenchmarkJob } from "../../../../cli/commands/benchmarkRun.ts";
 import { type BenchmarkMeasurements, evaluateBenchmark } from "../../../../components/benchmark/job/judge.ts";
 import { LatencyHistogram } from "../../../../components/benchmark/job/latencies.ts";
 import { generateRecordValues } from "../../../../components/benchmark/job/payload.ts";
 import { BenchmarkSendSchedule, splitByWeight } from "../../../../components/benchmark/job/schedule.ts";
-import { configureBenchmarkPod, planBenchmarkJob } from "../../../../deploy/commands/benchmarkRun.ts";
 import { presetSettings } from "../../../support/settings/load.ts";
 
 const latencies = (...ms: number[]) => {

@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { IMAGE_CHECK_APP } from "../../../../components/shared/labels.ts";
 import { listKubernetesObjects } from "../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
-import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";

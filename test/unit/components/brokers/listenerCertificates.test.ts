@@ -1,10 +1,10 @@
 /** How a broker's pod receives the certificates of listeners that have their own. */
 import assert from "node:assert/strict";
 import type { V1ConfigMap, V1PodSpec } from "@kubernetes/client-node";
+import { renderStackManifests } from "../../../../cli/render/objects.ts";
 import type { ListenerSecretFiles } from "../../../../components/brokers/sidecarContract.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
-import { renderStackManifests } from "../../../../deploy/render/objects.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
 
 const issuer = { name: "public", kind: "Issuer" };

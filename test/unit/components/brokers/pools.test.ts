@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { brokers } from "../../../../components/brokers/index.ts";
 import { certificateNamesBySet } from "../../../../components/clusterCertificates.ts";
-import { describePodSets } from "../../../../components/podSets.ts";
+import { describePodSets } from "../../../../components/podTemplates.ts";
 import { filterByKind, listWorkloads, type PlatformObject } from "../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
 import { listServingBrokers } from "../../../../kafka/brokers/ids.ts";

@@ -4,7 +4,7 @@ import { brokerProperties } from "../../../../components/brokers/config/serverPr
 import { parseLocalKafkaNode } from "../../../../components/brokers/job/sidecar/node.ts";
 import { clientCaIssuerRef, clientCaObjects } from "../../../../components/certificates/clientCas.ts";
 import { clientCertificateSettings } from "../../../../components/certificates/clientSettings.ts";
-import { describePodTemplates } from "../../../../components/podSets.ts";
+import { describePodTemplates } from "../../../../components/podTemplates.ts";
 import type { Settings } from "../../../../components/settings.ts";
 import { DeferredValue } from "../../../../components/shared/deferred.ts";
 import { listKubernetesObjects } from "../../../../components/shared/objects.ts";

@@ -1,5 +1,6 @@
 /** The rules of external access apply to each additional listener, and their remedies refer to that listener. */
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import {
   getAtPath,
@@ -7,7 +8,6 @@ import {
   parseSettingPath,
   withValueAtPath,
 } from "../../../../components/shared/settings/path.ts";
-import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
 import {
   APPS_LISTENER,
   OFFICE_LISTENER,

@@ -1,7 +1,7 @@
 /** Each mistake in the settings of external access gets one finding, whose remedy leads to a stack without findings. */
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import type { JsonObject } from "../../../../components/shared/settings/path.ts";
-import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
 import { settingsProblems } from "../../../support/settings/load.ts";
 
 const AWS_NAME = "service.beta.kubernetes.io/aws-load-balancer-name";

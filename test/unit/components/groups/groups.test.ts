@@ -1,8 +1,9 @@
 /** Tests the consumer group commands, from their arguments to the requests that the brokers receive. */
 import assert from "node:assert/strict";
+import { formatGroupLags, formatNewGroupOffsets, formatOffsetReset } from "../../../../cli/commands/groups.ts";
+import { parseResetPosition, parseTopicOption } from "../../../../cli/definitions/consumerGroups.ts";
 import { runConsumerGroupAction } from "../../../../components/groups/job/groups.ts";
 import type { OffsetResetTarget } from "../../../../components/groups/job/input.ts";
-import { parseResetPosition, parseTopicOption } from "../../../../deploy/cli/tree/consumerGroups.ts";
 import { parseJobReport } from "../../../../deploy/cluster/adminPod.ts";
 import {
   applyOffsetReset,
@@ -11,7 +12,6 @@ import {
   OffsetResetRejectedError,
   planOffsetReset,
 } from "../../../../deploy/cluster/groups.ts";
-import { formatGroupLags, formatNewGroupOffsets, formatOffsetReset } from "../../../../deploy/commands/groups.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { TransientError } from "../../../../kafka/client/retry.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";

@@ -8,12 +8,12 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { ScramMechanisms } from "@platformatic/kafka";
+import { withStandbyPasswords } from "../../../../cli/disasterRecovery/passwordsMount.ts";
 import { type FailoverUser, listFailoverUsers } from "../../../../components/mirrorMaker/failoverUsers.ts";
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
 import { comparePasswords, openStandbyPasswords } from "../../../../components/mirrorMaker/job/passwords.ts";
 import { reportFailoverRehearsal, reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
 import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
-import { withStandbyPasswords } from "../../../../deploy/disasterRecovery/passwordsMount.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { mirroredClusters } from "../../../support/fakes/mirroredClusters.ts";
 

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as fc from "fast-check";
+import { renderStackManifests } from "../../../../cli/render/objects.ts";
 import { NETWORK_FLOWS } from "../../../../components/networkPolicies/flows.ts";
 import {
   buildNetworkPolicies,
@@ -8,7 +9,6 @@ import {
   sharesNamespaceWithClients,
 } from "../../../../components/networkPolicies/policies.ts";
 import { platformPodSelector } from "../../../../components/shared/labels.ts";
-import { renderStackManifests } from "../../../../deploy/render/objects.ts";
 import {
   MIGRATION_PHASES,
   MIGRATION_TRANSITIONS,

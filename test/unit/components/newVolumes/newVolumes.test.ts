@@ -11,7 +11,7 @@ import { createInClusterApiClient } from "../../../../components/shared/runtime/
 import { LeaseHeldError, NO_LEASE } from "../../../../components/shared/runtime/lease.ts";
 import { volumeClaimTemplates } from "../../../../components/shared/statefulSets.ts";
 import { volumeReplacementRbacRules } from "../../../../deploy/cluster/newVolumes.ts";
-import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/next/volumes.ts";
+import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/steps/volumes.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { startTlsApi, type TlsApiRequest } from "../../../support/fakes/tlsApiServer.ts";
 import { NEW_VOLUMES_INPUT, VolumeReplacementCluster } from "../../../support/fakes/volumeReplacement.ts";

@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { gunzipSync } from "node:zlib";
+import { renderStackManifests } from "../../../../cli/render/objects.ts";
 import { LIST_KEY, type ObjectList } from "../../../../components/repair/job/objectList.ts";
 import { listSecretName } from "../../../../components/repair/names.ts";
 import type { Settings } from "../../../../components/settings.ts";
 import { FIELD_MANAGER_ANNOTATION } from "../../../../components/shared/api/fieldManager.ts";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
-import { renderStackManifests } from "../../../../deploy/render/objects.ts";
 import { createFieldManagerLookup } from "../../../../stacks/fieldManagers.ts";
 import { registerPlatform } from "../../../../stacks/platform.ts";
 import { createProviders } from "../../../../stacks/provider.ts";

@@ -5,8 +5,8 @@ import {
   findPendingExpansion,
   withExpandedCapacity,
 } from "../../../../components/rollout/job/reassign/newVolumeSizes.ts";
-import { readClusterState } from "../../../../components/rollout/job/reassign/state.ts";
 import { findBrokersWithFewReplicas } from "../../../../components/rollout/job/settle/settle.ts";
+import { readClusterState } from "../../../../kafka/admin/clusterState.ts";
 import { metadataVersionLevel } from "../../../../kafka/features.ts";
 import { usePreflightRunner } from "../../../support/agent/preflight.ts";
 import { declareBrokers } from "../../../support/agent/remainingBrokers.ts";

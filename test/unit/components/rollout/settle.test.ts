@@ -1,13 +1,13 @@
 /** Tests the agent's steps after brokers have changed, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { readClusterState } from "../../../../components/rollout/job/reassign/state.ts";
 import { electPreferredLeaders } from "../../../../components/rollout/job/settle/leaders.ts";
 import {
   findBrokersWithFewReplicas,
   type PostRolloutOptions,
   runPostRolloutTasks,
 } from "../../../../components/rollout/job/settle/settle.ts";
+import { readClusterState } from "../../../../kafka/admin/clusterState.ts";
 import { stopBroker } from "../../../support/agent/replicaCommands.ts";
 import { countLeftoverConfigs, replicaLayout, runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import type { V1PersistentVolumeClaimStatus } from "@kubernetes/client-node";
 import fc from "fast-check";
-import { nextClaimExpansionStep, type VolumeClaim } from "../../../../components/rollout/job/volumes/claims.ts";
 import { expandClaims } from "../../../../components/rollout/job/volumes/grow.ts";
 import type { VolumeClaimClient } from "../../../../components/rollout/job/volumes/kubernetes.ts";
 import type { ApiJson } from "../../../../components/shared/runtime/apiObjects.ts";
+import { nextClaimExpansionStep, type VolumeClaim } from "../../../../components/shared/runtime/claims.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 import { parseQuantityBytes } from "../../../../kafka/values/units.ts";
 import { runAgentCommand } from "../../../support/agent/runCommand.ts";

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Settings } from "../../../../components/settings.ts";
-import { listMultiStepProcedures } from "../../../../deploy/next/steps.ts";
+import { listMultiStepProcedures } from "../../../../deploy/steps/steps.ts";
 import { explainSettings } from "../../../../stacks/settings/explain.ts";
 import { type LoadedSettings, loadSettings, SettingsError } from "../../../../stacks/settings/load.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";

@@ -17,12 +17,12 @@ import type { ClosedEndpoint } from "../../../../components/shared/runtime/close
 import { SettingsError } from "../../../../components/shared/settings/problem.ts";
 import { reconcileCommand } from "../../../../components/topics/job/index.ts";
 import { computeAccessChanges, type DesiredAccess } from "../../../../components/users/job/changes.ts";
-import { encodeAcl } from "../../../../components/users/job/codes.ts";
 import { planAccessChanges } from "../../../../components/users/job/plan.ts";
 import { policyProbeTarget } from "../../../../components/verify/policyProbe.ts";
 import { type Acl, allowAcls, formatAcl } from "../../../../kafka/access/acl.ts";
 import { ANONYMOUS_MARKER_ACL as MARKER } from "../../../../kafka/access/denials.ts";
 import { parseUserFile, type UserQuotas, type UserSpec } from "../../../../kafka/access/userFile.ts";
+import { encodeAcl } from "../../../../kafka/admin/aclCodes.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { flattenProperties } from "../../../../kafka/properties.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";

@@ -6,11 +6,11 @@ import { METADATA_KINDS, type MetadataSnapshot } from "../../../../components/ba
 import { planMetadataRestore } from "../../../../components/backup/job/metadata/plan.ts";
 import { buildRestoreTarget } from "../../../../components/backup/job/metadata/target.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
-import { encodeAcl } from "../../../../components/users/job/codes.ts";
 import { readActualAccess } from "../../../../components/users/job/observe.ts";
 import { type ActualAccess, planAccessChanges } from "../../../../components/users/job/plan.ts";
 import { type Acl, formatAcl } from "../../../../kafka/access/acl.ts";
 import { parseUserFile, renderUserFile, type UserQuotas } from "../../../../kafka/access/userFile.ts";
+import { encodeAcl } from "../../../../kafka/admin/aclCodes.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { AWKWARD_SUBJECT, certificateStack, type UserItems } from "../../../support/settings/certificateUsers.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";

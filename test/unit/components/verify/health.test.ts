@@ -1,11 +1,11 @@
 /** The checks that `deploy verify` adds: disk space, the disk guard and internal topics. */
 import assert from "node:assert/strict";
 import { setGuardProducerRate } from "../../../../components/balance/job/guard/guard.ts";
-import { LEGACY_GUARD_RATES } from "../../../../components/balance/job/guard/quotas.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { verifyJobExpectations } from "../../../../components/verify/expectations.ts";
 import { createHealthChecks } from "../../../../components/verify/job/healthChecks.ts";
 import { runVerifyChecks } from "../../../../components/verify/job/verify.ts";
+import { LEGACY_GUARD_RATES } from "../../../../kafka/admin/guardQuotas.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { type FakeKafka, fakeKafka } from "../../../support/fakes/fakeKafka.ts";

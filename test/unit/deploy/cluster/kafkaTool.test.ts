@@ -6,6 +6,7 @@ import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { V1Pod } from "@kubernetes/client-node";
+import { resolveStackCluster } from "../../../../cli/commands/target/cluster.ts";
 import {
   buildKafkaToolCommand,
   resolveKafkaToolTarget,
@@ -13,7 +14,6 @@ import {
   type ToolPodOptions,
 } from "../../../../deploy/cluster/kafkaTool.ts";
 import { createKafkaToolRunner } from "../../../../deploy/cluster/topicUsage.ts";
-import { resolveStackCluster } from "../../../../deploy/commands/target/cluster.ts";
 import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
 import { type FakeExec, startFakeExec } from "../../../support/fakes/fakeExec.ts";
 import { itOnLinux } from "../../../support/linuxOnly.ts";

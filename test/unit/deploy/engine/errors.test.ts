@@ -2,7 +2,7 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { exitCodeForError } from "../../../../deploy/commands/failure.ts";
+import { exitCodeForError } from "../../../../cli/commands/failure.ts";
 import {
   classifyEngineFailure,
   type EngineFailureContext,

@@ -95,7 +95,7 @@ describe("deploy: the program's process", function () {
     it("can be started without loading Pulumi or the Kubernetes client", () => {
       const script = `import { registerHooks } from "node:module";
         registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
-        await import("./deploy/commands/engine/launch.ts");
+        await import("./cli/commands/engine/launch.ts");
         await import("./deploy/engine/programProcess.ts");`;
       const options = { cwd: projectPath("."), encoding: "utf8" } as const;
       const loaded = childProcess.execFileSync(process.execPath, ["--input-type=module", "--eval", script], options);

@@ -37,7 +37,7 @@ const SOURCES = {
   "deploy/failure.ts": `import "./other.ts";
     export class Failure extends Error { name = this.constructor.name; static folder = import.meta.dirname; }`,
   "deploy/other.ts": "class Failure {}; Object.assign(globalThis, { other: Failure });",
-  "deploy/cli/main.ts": 'export const lazy = () => import("../failure.ts");',
+  "cli/main.ts": 'export const lazy = () => import("../deploy/failure.ts");',
   "deploy/engine/programServer.ts": "export {};",
   [`${KAFKA_CLIENT}/package.json`]: '{ "type": "module", "main": "index.js" }',
   [`${KAFKA_CLIENT}/index.js`]: 'export const client = "old";',
@@ -83,7 +83,7 @@ describe("a linked checkout", function () {
   });
 
   it("finds the files next to a module, keeps the names of errors, and has each module only once", async () => {
-    const isSame = '(await (await loadLinked("deploy/cli/main")).lazy()).Failure === index.Failure';
+    const isSame = '(await (await loadLinked("cli/main")).lazy()).Failure === index.Failure';
     assert.deepEqual(
       await evaluate(`[index.isLinked, index.result, index.Failure.folder, new index.Failure().name, ${isSame}]`),
       [true, ["one", "old", "text", "import.meta.url"], join(root, "deploy"), "Failure", true],
@@ -141,7 +141,7 @@ describe("a linked checkout", function () {
       import { mock } from "node:test";
       import { loadLinked } from "./deploy/load.mjs";
       mock.timers.enable({ apis: ["setInterval"] });
-      const main = await loadLinked("deploy/cli/main");
+      const main = await loadLinked("cli/main");
       const cache = ${JSON.stringify(cache())};
       for (const name of readdirSync(cache)) utimesSync(cache + "/" + name, 1000, 1000);
       mock.timers.tick(86_400_000);

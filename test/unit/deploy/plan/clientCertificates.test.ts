@@ -1,11 +1,11 @@
 /** Tests the output of the plan, `rotate` and `topic` for users and listeners with client certificates. */
 import assert from "node:assert/strict";
+import { formatConnectionGuide } from "../../../../cli/start/connectionGuide.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { findRiskyChanges } from "../../../../deploy/affected/changes.ts";
 import { summarizeTopicUsage } from "../../../../deploy/cluster/topics/usage.ts";
-import { stepCommandOf } from "../../../../deploy/next/statuses.ts";
-import { listMultiStepProcedures } from "../../../../deploy/next/steps.ts";
-import { formatConnectionGuide } from "../../../../deploy/start/connectionGuide.ts";
+import { stepCommandOf } from "../../../../deploy/steps/statuses.ts";
+import { listMultiStepProcedures } from "../../../../deploy/steps/steps.ts";
 import { flattenAppliedSettings, toAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
 import { createTestCa } from "../../../support/security/certificates.ts";

@@ -1,6 +1,6 @@
 /** Tests how the commands report a change that waits for a maintenance window. */
 import assert from "node:assert/strict";
-import { assertNothingPending } from "../../../../deploy/commands/engine/steps.ts";
+import { assertNothingPending } from "../../../../cli/commands/engine/steps.ts";
 import type { OperationResult } from "../../../../deploy/engine/results.ts";
 import { engineEnvironment } from "../../../../deploy/engineEnvironment.ts";
 import { reviewMarkdown } from "../../../../deploy/plan/markdown.ts";

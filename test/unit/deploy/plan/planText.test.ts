@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Affected } from "../../../../deploy/affected/result.ts";
-import { NO_COLORS } from "../../../../deploy/cli/colors.ts";
+import { NO_COLORS } from "../../../../deploy/colors.ts";
 import { createEngineEventCollector } from "../../../../deploy/engine/collect.ts";
 import type { OperationResult } from "../../../../deploy/engine/results.ts";
 import { createPlanRecorder } from "../../../../deploy/plan/fingerprint.ts";

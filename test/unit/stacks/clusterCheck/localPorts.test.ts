@@ -1,8 +1,8 @@
 /** Tests the remedies for a local broker whose port is taken. */
 import assert from "node:assert/strict";
+import { addLocalhostListener, localhostListenerSettings } from "../../../../cli/start/localhost.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { platformLabels } from "../../../../components/shared/labels.ts";
-import { addLocalhostListener, localhostListenerSettings } from "../../../../deploy/start/localhost.ts";
 import { readOtherNodePorts } from "../../../../stacks/clusterCheck/read/nodePorts.ts";
 import type { ApiClient } from "../../../../stacks/clusterCheck/read/requests.ts";
 import { LOCAL_CLUSTER_OVERRIDE } from "../../../../stacks/settings/rules/allowUnsafe.ts";

@@ -1,6 +1,6 @@
 /** Tests what a deployment applies outside the maintenance windows, and what it leaves for the next window. */
 import assert from "node:assert/strict";
-import { describePodSets } from "../../../../components/podSets.ts";
+import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { Settings } from "../../../../components/settings.ts";
 import { SettingsError } from "../../../../components/shared/settings/problem.ts";

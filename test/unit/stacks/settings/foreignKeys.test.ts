@@ -1,5 +1,6 @@
 /** Tests that the remedy for another tool's key, or for a switch that does not exist, preserves the user's intent. */
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import { DEFAULT_SETTINGS } from "../../../../components/defaults.ts";
 import {
   getAtPath,
@@ -8,7 +9,6 @@ import {
   parseSettingPath,
   withValueAtPath,
 } from "../../../../components/shared/settings/path.ts";
-import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
 import { settingAcceptsValue, settingKeysAt } from "../../../../stacks/settings/schemaKeys.ts";
 import { loadTestSettings, settingsProblems } from "../../../support/settings/load.ts";
 

@@ -54,7 +54,7 @@ describe("a check of a stack file with dashboards", () => {
     const code = `
       import { createRequire } from "node:module";
       import { load } from "./deploy/load.mjs";
-      (await load("deploy/commands/settingsFlags")).loadSettingsFromFlags({ stack: "prod" });
+      (await load("cli/commands/settingsFlags")).loadSettingsFromFlags({ stack: "prod" });
       const loaded = Object.keys(createRequire(import.meta.url).cache).join("\\n");
       console.log(JSON.stringify({ yaml: /yaml/.test(loaded), heavy: /.*(?:@grafana|@pulumi).*/.exec(loaded)?.[0] }));`;
     const args = ["--input-type=module", "--eval", code];

@@ -1,13 +1,13 @@
 /** Tests that a plain-text secret appears in no output, whichever mapping contains it and whatever form it has. */
 import assert from "node:assert/strict";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
+import { generateImportedStackFile } from "../../../../cli/import/stackFile.ts";
+import { readClusterFromStrimzi } from "../../../../cli/import/strimzi/index.ts";
 import type { JsonObject } from "../../../../components/shared/settings/path.ts";
 import { formatProblem } from "../../../../components/shared/settings/problem.ts";
 import { parseTeamRequest } from "../../../../components/teams/request/request.ts";
 import { formatReconcileAction } from "../../../../components/topics/job/format.ts";
 import { redactEngineOutput } from "../../../../deploy/engine/redact.ts";
-import { generateImportedStackFile } from "../../../../deploy/import/stackFile.ts";
-import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi/index.ts";
 import { createPlanRecorder } from "../../../../deploy/plan/fingerprint.ts";
 import { redactLikelySecrets, redactSecrets } from "../../../../kafka/values/redaction.ts";
 import { explainSettings, formatExplainedSettings } from "../../../../stacks/settings/explain.ts";
@@ -17,7 +17,7 @@ import { flattenAppliedSettings, formatAppliedSettings } from "../../../../stack
 import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";
 import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
 import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
-import { cluster, inFolder, specs } from "../../deploy/import/strimziFixtures.ts";
+import { cluster, inFolder, specs } from "../../cli/import/strimziFixtures.ts";
 
 const MARKER = "hunter2marker";
 /** The keys whose plain-text values are rejected wherever they would end up in a ConfigMap. */

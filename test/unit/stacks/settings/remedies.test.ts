@@ -1,10 +1,10 @@
 /** Tests that the assignments in remedies are valid input and make progress, on stack files with plausible values. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { omitAtPath, parseSettingPath } from "../../../../components/shared/settings/path.ts";
 import type { SettingsProblem } from "../../../../components/shared/settings/problem.ts";
-import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
 import { propertyRunCount } from "../../../support/generators/runCount.ts";
 import { plausibleSettings } from "../../../support/settings/arbitrarySettings.ts";
 import { settingsProblems } from "../../../support/settings/load.ts";

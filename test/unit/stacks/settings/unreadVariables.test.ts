@@ -1,7 +1,7 @@
 /** Variables in the style of well-known images get a warning with the setting to use, unless something reads them. */
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import type { JsonObject } from "../../../../components/shared/settings/path.ts";
-import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
 import { findUnreadVariables } from "../../../../stacks/settings/mistakes/variables/index.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
 

@@ -1,6 +1,6 @@
 /** Tests that the restart Jobs get exactly the restarts that the plan announces, and what the plan says about live pods. */
 import assert from "node:assert/strict";
-import { describePodSets } from "../../../../components/podSets.ts";
+import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";

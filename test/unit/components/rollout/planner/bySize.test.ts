@@ -2,12 +2,8 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { createBalanceGoals } from "../../../../../components/balance/job/goals.ts";
-import {
-  addedReplicaIds,
-  type PartitionLoad,
-  type PartitionMove,
-} from "../../../../../components/rollout/job/planner/model.ts";
 import { planBalance, planDrain, planScaleUp } from "../../../../../components/rollout/job/planner/plan.ts";
+import { addedReplicaIds, type PartitionLoad, type PartitionMove } from "../../../../../kafka/admin/placement.ts";
 import { sum } from "../../../../../kafka/values/lists.ts";
 import {
   arbitraryFilledClusters,

@@ -1,13 +1,13 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { planDrain, planScaleUp } from "../../../../../components/rollout/job/planner/plan.ts";
 import type {
   BrokerCapacity,
   BrokerLocation,
   PartitionLoad,
   PartitionMove,
   PartitionPlacement,
-} from "../../../../../components/rollout/job/planner/model.ts";
-import { planDrain, planScaleUp } from "../../../../../components/rollout/job/planner/plan.ts";
+} from "../../../../../kafka/admin/placement.ts";
 import {
   arbitraryClusters,
   arbitraryFilledClusters,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
-import type { PartitionLoad } from "../../../../../components/rollout/job/planner/model.ts";
 import { planReplicationFactors } from "../../../../../components/rollout/job/planner/plan.ts";
+import type { PartitionLoad } from "../../../../../kafka/admin/placement.ts";
 import {
   arbitraryClusters,
   arbitraryFilledClusters,

@@ -12,7 +12,7 @@ import {
   applyReplicationFactors,
   findReplicationFactorBlocker,
 } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
-import { readClusterState } from "../../../../../components/rollout/job/reassign/state.ts";
+import { readClusterState } from "../../../../../kafka/admin/clusterState.ts";
 import { metadataVersionLevel } from "../../../../../kafka/features.ts";
 import {
   countReplicasOnBroker,

@@ -6,9 +6,9 @@ import {
   applyReplicationFactors,
   findReplicationFactorBlocker,
 } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
-import { type BrokerVolume, findDiskSpaceShortages } from "../../../../../components/rollout/job/reassign/volumes.ts";
 import { reconcileCommand } from "../../../../../components/topics/job/index.ts";
 import { parseJobActivity } from "../../../../../deploy/progress/activity.ts";
+import { type BrokerVolume, findDiskSpaceShortages } from "../../../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { agentArgv } from "../../../../support/agent/commandInputs.ts";
 import {

@@ -2,8 +2,8 @@
 import assert from "node:assert/strict";
 import { describeOfflinePartitions } from "../../../../../components/rollout/job/reassign/offline.ts";
 import { drainBrokers } from "../../../../../components/rollout/job/reassign/reassign.ts";
-import { readClusterState } from "../../../../../components/rollout/job/reassign/state.ts";
 import { VERIFY_TOPIC } from "../../../../../kafka/access/platformUsers.ts";
+import { readClusterState } from "../../../../../kafka/admin/clusterState.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 
 /** Brokers 0 and 1 remain, broker 2 is stopping, and broker 3 has stopped. */

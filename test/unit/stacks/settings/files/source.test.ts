@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
-import { loadSettingsFromFlags, parseSetOverrides } from "../../../../../deploy/commands/settingsFlags.ts";
+import { loadSettingsFromFlags, parseSetOverrides } from "../../../../../cli/commands/settingsFlags.ts";
 import { readPulumiConfig } from "../../../../../stacks/settings/files/source.ts";
 import { readStackFileSettings } from "../../../../../stacks/settings/files/stackFile.ts";
 import { SettingsError, type SettingsProblem } from "../../../../../stacks/settings/load.ts";

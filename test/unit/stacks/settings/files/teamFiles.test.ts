@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { loadSettingsFromFlags } from "../../../../../deploy/commands/settingsFlags.ts";
+import { loadSettingsFromFlags } from "../../../../../cli/commands/settingsFlags.ts";
 import { PROJECT_ROOT } from "../../../../../stacks/projectFolder.ts";
 import { resolveProjectRoot } from "../../../../../stacks/settings/files/rootFolder.ts";
 

@@ -1,10 +1,10 @@
 /** Tests the rules and hints for client certificates, beyond the cases in cases/clientCertificates.ts. */
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../../cli/commands/settingsFlags.ts";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { getAtPath, parseSettingPath, withValueAtPath } from "../../../../../components/shared/settings/path.ts";
 import { formatProblem } from "../../../../../components/shared/settings/problem.ts";
 import { parseTeamRequest } from "../../../../../components/teams/request/request.ts";
-import { parseSetOverrides } from "../../../../../deploy/commands/settingsFlags.ts";
 import { DEFAULT_PRINCIPAL_BUILDER } from "../../../../../kafka/pluginClasses.ts";
 import { tokenPrincipals } from "../../../../../kafka/security/tokens.ts";
 import { createTestCa } from "../../../../support/security/certificates.ts";

@@ -1,9 +1,9 @@
 /** The rules that all stacks have, applied to stacks with pools. cases/pools.ts has the rules for pools alone. */
 
 import assert from "node:assert/strict";
+import { parseSetOverrides } from "../../../../../cli/commands/settingsFlags.ts";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { formatProblem, type SettingsProblem } from "../../../../../components/shared/settings/problem.ts";
-import { parseSetOverrides } from "../../../../../deploy/commands/settingsFlags.ts";
 import { loadTestSettings, settingsProblems, violatedRules } from "../../../../support/settings/load.ts";
 import { type PoolInput, poolsInZones, withPools } from "../poolStacks.ts";
 import { memory, production } from "./cases/case.ts";

@@ -1,0 +1,220 @@
+/** Implements `up`, which shows the plan, asks for confirmation and deploys. */
+
+import { formatAffected } from "../../../deploy/affected/format.ts";
+import {
+  findFailingComponents,
+  formatComponentProblems,
+  selectBlockedComponentWarnings,
+} from "../../../deploy/cluster/blockedComponents.ts";
+import { describePodsOfFailure } from "../../../deploy/cluster/logs/unreadyPods.ts";
+import { findNetworkWarnings } from "../../../deploy/cluster/network/warnings.ts";
+import { resolveStackAccess } from "../../../deploy/cluster/stackAccess.ts";
+import { colorsFor } from "../../../deploy/colors.ts";
+import { stackFilePath } from "../../../deploy/engine/engine.ts";
+import { DataLossError, NotApprovedError, ResourceFailedError } from "../../../deploy/engine/errors.ts";
+import { type PreparedStack, prepareStackForDeployment } from "../../../deploy/engine/killed/cleanup.ts";
+import type { UpOptions } from "../../../deploy/engine/operations.ts";
+import * as operations from "../../../deploy/engine/operations.ts";
+import { withProgramProcess } from "../../../deploy/engine/programProcess.ts";
+import { readReconcileWarnings } from "../../../deploy/engine/reports/jobLogs.ts";
+import type { OperationResult, UpResult } from "../../../deploy/engine/results.ts";
+import { findSingleRunChange, startSingleRun } from "../../../deploy/engine/singleRun/index.ts";
+import { losesData } from "../../../deploy/plan/dataLoss.ts";
+import { formatPlanDataLosses, losses } from "../../../deploy/plan/notices.ts";
+import { formatPlanWithoutObjects } from "../../../deploy/plan/planText.ts";
+import { formatOperationSummary, formatStackOutputs } from "../../../deploy/plan/progress.ts";
+import { formatDeployClosing } from "../../../deploy/progress/closing.ts";
+import { commandSeconds } from "../../../deploy/progress/commandTime.ts";
+import { fitsOnScreen, wrapLines, wrapProse } from "../../../deploy/progress/wrapLines.ts";
+import { loadStackSettings } from "../../../deploy/stackSettings.ts";
+import { formatClusterFlags } from "../../parser/formatClusterFlags.ts";
+import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
+import { printResult, printStderr } from "../output.ts";
+import { printMessageEvent } from "./messages.ts";
+import {
+  formatPlanFor,
+  type OperationInput,
+  type PreparedOperation,
+  prepareOperation,
+  withLiveProgress,
+} from "./operation.ts";
+import { assertNotStopped, wasInterrupted } from "./stopSignal.ts";
+
+export interface UpInput extends OperationInput {
+  readonly confirmReplace?: boolean;
+  readonly approved?: string;
+}
+
+const allowsReplacement = ({ confirmReplace, allowDataLoss }: UpInput): boolean =>
+  confirmReplace === true || allowDataLoss === true;
+
+/** Returns the settings in a form that can be compared. The engine reports invalid settings. */
+function snapshotSettings(stack: string, options: UpOptions): string | undefined {
+  try {
+    return JSON.stringify(loadStackSettings(stack, { file: stackFilePath(stack, options) }).settings);
+  } catch {
+    return undefined;
+  }
+}
+
+const prepareStack = (stack: string, options: UpOptions): Promise<PreparedStack> =>
+  prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
+
+interface Operation extends PreparedOperation {
+  /** Set if the command has already opened the stack. */
+  readonly preparedStack?: PreparedStack;
+}
+
+/** Prints the plan and asks the user to confirm it. */
+async function previewAndConfirm(
+  input: UpInput,
+  { options, context, preparedStack }: Operation,
+): Promise<OperationResult> {
+  const { stack, dryRun } = input;
+  const prepared = dryRun ? {} : (preparedStack ?? (await prepareStack(stack, options)));
+  assertNotStopped(stack, options.signal);
+  const previewedSettings = snapshotSettings(stack, options);
+  const plan = await operations.preview(stack, options, prepared);
+  assertNotStopped(stack, options.signal);
+  const stream = dryRun ? process.stdout : process.stderr;
+  const text = formatPlanFor(stream, plan, input);
+  if (dryRun) {
+    printResult({ ...losses(plan), ...plan }, text, input);
+    throw new DryRunEnd();
+  }
+  printStderr(text);
+  const dangerous = losesData(plan.steps);
+  if (dangerous.length > 0 && !allowsReplacement(input)) throw new DataLossError(stack, dangerous);
+  if (losses(plan).losesData) {
+    const colors = colorsFor(stream);
+    const question = `\nThis deletes data in context ${context}.`;
+    // The losses are at the beginning of the plan, so they are repeated if that may have scrolled out of sight.
+    const repeated = fitsOnScreen(`${text}\n${question}\n`, stream)
+      ? []
+      : [...formatPlanDataLosses(plan, colors), ...formatAffected(plan.affected, colors)];
+    const warning = [question, ...repeated].join("\n");
+    await confirmDataLoss(stack, wrapLines(warning, stream), input);
+  } else if (plan.steps.length > 0) {
+    await requireConfirmation(`\nApply this plan to stack "${stack}" in context ${context}?`, input);
+  }
+  assertNotStopped(stack, options.signal);
+  // The engine reads the files again, so an edit or a `git pull` during the question could delete records unasked.
+  if (snapshotSettings(stack, options) !== previewedSettings) throw new NotApprovedError(stack, ["settings"], plan);
+  return plan;
+}
+
+/** Throws if a plan that nobody is asked about deletes records without `--allow-data-loss`. */
+export function assertDataLossAllowed(plan: OperationResult, input: Omit<UpInput, "stack">): void {
+  if (input.allowDataLoss || input.isReleasedForm || !losses(plan).losesData) return;
+  throw new DataLossNotAllowedError(formatPlanDataLosses(plan, colorsFor(process.stderr)));
+}
+
+async function printDeployment(input: UpInput, options: UpOptions, result: UpResult): Promise<void> {
+  const { stack } = input;
+  const [failing, networkWarnings, jobWarnings] = await Promise.all([
+    findFailingComponents(stack, options),
+    findNetworkWarnings(stack, options, result, printStderr),
+    readReconcileWarnings(stack, options, result.steps),
+  ]);
+  // The warnings are printed last, because the start of a long run has scrolled out of sight.
+  const warnings = [
+    ...selectBlockedComponentWarnings(result.warnings.map(({ text }) => text)),
+    ...failing,
+    ...networkWarnings,
+  ];
+  for (const { text } of jobWarnings)
+    printStderr(wrapProse(colorsFor(process.stderr).warning(`Warning: ${text}`), process.stderr));
+  const colors = colorsFor(process.stdout);
+  const closing = formatDeployClosing({ ...result, seconds: commandSeconds() }, colors, formatClusterFlags(input));
+  const lines = [
+    // Scripts may read the outputs from the released form.
+    ...(input.isReleasedForm || input.verbose
+      ? [formatOperationSummary(result), formatStackOutputs(result.outputs)]
+      : []),
+    // Somebody who was asked has just read the losses.
+    ...(input.isReleasedForm || input.yes || input.approved ? formatPlanDataLosses(result, colors) : []),
+    ...(input.isReleasedForm ? [] : [closing]),
+  ];
+  printResult(
+    { ...losses(result), ...result, warnings: [...result.warnings, ...jobWarnings], waiting: warnings },
+    lines.join("\n") + formatComponentProblems(warnings),
+    input,
+  );
+}
+
+async function printUnreadyPods(stack: string, options: UpOptions, error: ResourceFailedError): Promise<void> {
+  for (const pod of await describePodsOfFailure(resolveStackAccess(stack, options).access, error)) printStderr(pod);
+}
+
+async function deployAndReport(
+  input: UpInput,
+  options: UpOptions,
+  deploy: (display: UpOptions) => Promise<UpResult>,
+  plan: OperationResult | undefined,
+): Promise<void> {
+  const result = await withLiveProgress(input, deploy, plan?.warnings).catch(async (error: unknown) => {
+    // The stack file may have become invalid during the deployment, and that must not hide the deployment's error.
+    if (error instanceof ResourceFailedError)
+      await printUnreadyPods(input.stack, options, error).catch(() => undefined);
+    throw error;
+  });
+  await printDeployment(input, options, result);
+}
+
+async function confirmAndDeploy(input: UpInput, prepared: Operation, onStart?: () => Promise<void>): Promise<void> {
+  const { stack, approved } = input;
+  // An approved plan needs no question, because the approver has already seen and confirmed it.
+  const approval: UpOptions =
+    approved === undefined || input.dryRun
+      ? { plan: await previewAndConfirm(input, prepared), dataLoss: "allow" }
+      : {
+          approved,
+          dataLoss: allowsReplacement(input) ? "allow" : "refuse",
+          checkPlan: (plan) => {
+            assertNotStopped(stack, prepared.options.signal);
+            assertDataLossAllowed(plan, input);
+          },
+        };
+  await onStart?.();
+  const deploy = (display: UpOptions) => operations.up(stack, { ...prepared.options, ...display, ...approval });
+  await deployAndReport(input, prepared.options, deploy, approval.plan);
+}
+
+/**
+ * Previews and deploys a stack.
+ * @param onStart is called before anything changes
+ */
+export async function deployStack(input: UpInput, prepared: Operation, onStart?: () => Promise<void>): Promise<void> {
+  const deploy = (options: UpOptions) => confirmAndDeploy(input, { ...prepared, options }, onStart);
+  // An approved deployment starts its own program process.
+  await (input.approved === undefined ? withProgramProcess(prepared.options, deploy) : deploy(prepared.options));
+}
+
+/** Whether nobody is asked, and no option needs the steps of a preview. */
+const allowsSingleRun = (input: UpInput): boolean =>
+  input.yes === true &&
+  input.approved === undefined &&
+  ![input.dryRun, input.expectNoChanges, input.refresh, input.verbose, input.isReleasedForm].some(Boolean);
+
+/** Deploys a routine change with one run of the engine, and any other change after a preview. */
+async function deployWithoutQuestion(input: UpInput, { options, context }: PreparedOperation): Promise<void> {
+  const { stack } = input;
+  const preparedStack = await prepareStack(stack, options);
+  const change = await findSingleRunChange(stack, options, preparedStack);
+  if (change === undefined) return deployStack(input, { options, context, preparedStack });
+  assertNotStopped(stack, options.signal);
+  const { plan, proceed, abandon } = await startSingleRun(stack, options, preparedStack, change);
+  if (plan === undefined || wasInterrupted() || options.signal?.aborted) {
+    await abandon();
+    assertNotStopped(stack, options.signal);
+    return deployStack(input, { options: { ...options, program: undefined }, context });
+  }
+  printStderr(wrapLines(formatPlanWithoutObjects(plan, colorsFor(process.stderr)), process.stderr));
+  return deployAndReport(input, options, proceed, plan);
+}
+
+export async function runUp(input: UpInput): Promise<void> {
+  const prepared = await prepareOperation(input);
+  if (!allowsSingleRun(input)) return deployStack(input, prepared);
+  return withProgramProcess(prepared.options, (options) => deployWithoutQuestion(input, { ...prepared, options }));
+}

@@ -1,0 +1,2 @@
+/** The command line is wrong. Nothing was done. */
+export class UsageError extends Error {}

@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { mock } from "node:test";
+import { DryRunEnd } from "../../../../cli/commands/confirm.ts";
+import { createVolumePrompts } from "../../../../cli/commands/engine/steps.ts";
+import { projectPath } from "../../../support/paths.ts";
+import { Workstation } from "../../../support/releasedForms/workstation.ts";
+
+describe("the commands that run the engine", () => {
+  let workstation: Workstation;
+  before(async () => {
+    workstation = new Workstation();
+    await workstation.open();
+  });
+  after(() => {
+    workstation.close();
+  });
+
+  describe("if the state has another context than the stack file", () => {
+    const DESTROY = "destroy shop --yes --allow-data-loss";
+
+    for (const line of [DESTROY, "refresh shop", "refresh absent"]) {
+      it(`${line} prints the context that the engine uses`, async () => {
+        const { stderr, effects } = await workstation.run(line, { storedContext: "second" });
+        assert.match(effects.at(-1) ?? "", /^second, /);
+        assert.match(stderr, /^Stack \w+, context second, /);
+      });
+
+      it(`${line} acts on the cluster that --context selects`, async () => {
+        const { effects } = await workstation.run(`${line} --context current`, { storedContext: "second" });
+        assert.match(effects.at(-1) ?? "", /^current, /);
+      });
+    }
+
+    it("refresh does nothing if the stack file's context has not been deployed", async () => {
+      const given = { storedContext: null, moreSettings: "  kafka-platform:kubernetes: { context: second }\n" };
+      const { status, stderr, effects } = await workstation.run("refresh shop", given);
+      assert.deepEqual([status, effects], [2, []]);
+      assert.match(stderr, /--context second/);
+      const chosen = await workstation.run("refresh shop --context second", given);
+      assert.deepEqual(chosen.effects, ["second, login state: refresh shop"]);
+    });
+  });
+
+  describe("after Ctrl-C on a terminal, between the preview and the change", () => {
+    const given = { answer: "y", afterPreview: () => process.emit("SIGINT") };
+    // The next command that runs the engine forgets the interruption, so that it does not affect other tests.
+    afterEach(() => workstation.run("outputs shop"));
+
+    for (const line of ["up shop --yes", "destroy shop --yes --allow-data-loss", "migrate shop security --yes"]) {
+      it(`${line} changes nothing`, async () => {
+        const { status, effects, folder } = await workstation.run(line, given);
+        assert.match(effects.join("\n"), /^current, login state: preview\w* shop$/);
+        assert.equal(status, 130);
+        assert.doesNotMatch(readFileSync(join(folder, "Pulumi.shop.yaml"), "utf8"), /alongside/);
+      });
+    }
+
+    it("up --approved changes nothing", async () => {
+      const { stdout } = await workstation.run("preview shop --json");
+      const { fingerprint } = JSON.parse(stdout) as { fingerprint: string };
+      const { status, effects } = await workstation.run(`up shop --approved ${fingerprint}`, given);
+      assert.deepEqual([status, effects], [130, ["current, login state: preview shop"]]);
+    });
+  });
+
+  for (const line of ["preview shop", "up shop --yes"]) {
+    it(`${line} prints a line before it resolves its target, except in the released form`, async () => {
+      const { stderr } = await workstation.run(line);
+      assert.match(stderr, /^Preparing the plan for stack "shop" …\nStack shop, /);
+      assert.match((await workstation.run(`deploy ${line}`)).stderr, /^Stack shop, /);
+    });
+  }
+
+  it("migrate volumes prints its plan as one JSON document in a dry run", async () => {
+    const stdout = mock.method(process.stdout, "write", () => true);
+    const stderr = mock.method(process.stderr, "write", () => true);
+    const { say, confirm } = createVolumePrompts({ stack: "shop", dryRun: true, json: true }, "current");
+    say("These claims are deleted:\n  data-kafka-0");
+    const confirmed = confirm("");
+    for (const stub of [stdout, stderr]) stub.mock.restore();
+    await assert.rejects(confirmed, DryRunEnd);
+    assert.deepEqual(
+      stdout.mock.calls.map((call) => JSON.parse(String(call.arguments[0])) as unknown),
+      [{ stack: "shop", replaced: [], lines: ["These claims are deleted:", "  data-kafka-0"] }],
+    );
+  });
+
+  it("up does not deploy a stack file that was edited after its preview", async () => {
+    const afterPreview = (): void => {
+      const file = projectPath("Pulumi.shop.yaml");
+      writeFileSync(file, readFileSync(file, "utf8").replace("partitions: 6", "partitions: 12"));
+    };
+    const { status, effects } = await workstation.run("up shop", { answer: "y", afterPreview });
+    assert.deepEqual([status, effects], [11, ["current, login state: preview shop"]]);
+  });
+});
