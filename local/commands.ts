@@ -1,7 +1,7 @@
 /** Implements the `local` commands, which manage the local cluster. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { Listr } from "listr2";
 import { commandLine } from "../kafka/values/commandLine.ts";
 import { cacheFolder, type ProgressCallback, withCacheLock } from "./cache.ts";
 import { withContainerClusterLock } from "./containerLock.ts";
@@ -22,34 +22,10 @@ import {
 import { CLUSTER_RUNTIME_FOLDER, type CutTarget, embeddedClusterPaths, type HostName } from "./layout.ts";
 import type { ClusterSummary } from "./objects.ts";
 import { buildShellEnvironment, formatExports } from "./shellEnvironment.ts";
+import { runWithProgress } from "./stepProgress.ts";
 
 const cache = cacheFolder();
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
-
-/** Runs one step and shows its progress, as a live line on a terminal or as plain lines in a pipe. */
-async function runWithProgress(title: string, work: (progress: ProgressCallback) => Promise<unknown>): Promise<void> {
-  if (!process.stdout.isTTY) {
-    print(title);
-    await work((line) => {
-      print(`  ${line}`);
-    });
-    return;
-  }
-  const taskList = new Listr(
-    [
-      {
-        title,
-        task: async (_, task) => {
-          await work((line) => {
-            task.output = line;
-          });
-        },
-      },
-    ],
-    { rendererOptions: { showErrorMessage: false } },
-  );
-  await taskList.run();
-}
 
 /** Throws if the local cluster belongs to kind, k3d or minikube, whose Kubernetes nodes are not managed here. */
 function assertClusterCanHaveHosts(): void {

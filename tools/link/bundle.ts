@@ -15,7 +15,7 @@ export const ENTRY_MODULES = ["index", "cli/main", "deploy/engine/programServer"
 export type VariantPrefix = "" | "check-";
 
 /** These libraries are linked with the program. Pulumi's SDK is not, because its runner has already loaded it. */
-const SMALL_LIBRARIES = ["commander", "listr2", "yaml", "zod"];
+const SMALL_LIBRARIES = ["commander", "yaml", "zod"];
 /** Each of these libraries is linked into its own file, which an edit of the program does not have to build again. */
 const LARGE_LIBRARIES = ["@kubernetes/client-node", "@platformatic/kafka"];
 
