@@ -2,12 +2,11 @@
  * A small client for the local cluster's API server. Every local cluster embeds its credentials in the kubeconfig, so
  * neither kubectl nor the Kubernetes client library, which is slow to load, is needed.
  */
+
 import { existsSync, readFileSync } from "node:fs";
-import type { IncomingMessage } from "node:http";
-import { request } from "node:https";
-import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
+import { type ApiRequest, sendApiRequest } from "./apiRequest.ts";
 import { LocalSetupError, messageFromThrownValue } from "./errors.ts";
 import { type ClusterObject, readyCondition } from "./objects.ts";
 
@@ -43,49 +42,22 @@ export function assertOnlyLocalCluster(kubeconfig: string): void {
   );
 }
 
-export interface ApiRequest {
-  readonly method?: "GET" | "POST" | "PATCH";
-  /** A PATCH sends the body as a server-side apply. */
-  readonly body?: object;
-  readonly timeoutMs?: number;
-}
-
 /**
  * Sends a request as the cluster's administrator, and returns the response body.
  * @throws Error if there is no response, or if its status is not 2xx
  */
-export async function callClusterApi(
-  kubeconfig: string,
-  path: string,
-  { method = "GET", body, timeoutMs = 30_000 }: ApiRequest = {},
-): Promise<string> {
+export async function callClusterApi(kubeconfig: string, path: string, request?: ApiRequest): Promise<string> {
   const { clusters, users } = readKubeconfig(kubeconfig);
   const [{ name, cluster }] = clusters;
   // The user of a removed cluster stays in the file. The tools name their user after the cluster; k3d adds `admin@`.
   const { user } = users.find((candidate) => [name, `admin@${name}`].includes(candidate.name)) ?? users[0];
-  const options = {
-    method,
-    ca: Buffer.from(cluster["certificate-authority-data"], "base64"),
-    ...("client-key-data" in user && {
-      cert: Buffer.from(user["client-certificate-data"], "base64"),
-      key: Buffer.from(user["client-key-data"], "base64"),
-    }),
-    headers: {
-      "content-type": method === "PATCH" ? "application/apply-patch+yaml" : "application/json",
-      ...("token" in user && { authorization: `Bearer ${user.token}` }),
-    },
-    signal: AbortSignal.timeout(timeoutMs),
-    agent: false,
-  };
-  const response = await new Promise<IncomingMessage>((resolve, reject) => {
-    request(new URL(path, cluster.server), options, resolve)
-      .on("error", reject)
-      .end(body && JSON.stringify(body));
-  });
-  const responseBody = await text(response);
-  const status = response.statusCode ?? 0;
-  if (status >= 200 && status < 300) return responseBody;
-  throw new LocalSetupError(`${method} ${path} returned ${status}: ${responseBody.slice(0, 500)}`);
+  const decode = (data: string): Buffer => Buffer.from(data, "base64");
+  const credentials =
+    "client-key-data" in user
+      ? { cert: decode(user["client-certificate-data"]), key: decode(user["client-key-data"]) }
+      : user;
+  const ca = decode(cluster["certificate-authority-data"]);
+  return await sendApiRequest({ server: cluster.server, ca, credentials }, path, request);
 }
 
 export async function listClusterItems<T>(kubeconfig: string, path: string): Promise<readonly T[]> {

@@ -2,10 +2,12 @@
  * Installs cert-manager in a kind, k3d or minikube cluster. It belongs to the cluster and not to a stack, so all stacks
  * share it, and a stack file works unchanged on another cluster that has cert-manager.
  */
+
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseAllDocuments } from "yaml";
+import { FORCED_APPLY_QUERY } from "./apiRequest.ts";
 import { cacheFolder, type ProgressCallback } from "./cache.ts";
 import { callClusterApi, listClusterItems, retryUntilDeadline, type WaitLimits } from "./containerApi.ts";
 import { LocalSetupError, messageFromThrownValue } from "./errors.ts";
@@ -92,7 +94,7 @@ async function applyManifest(kubeconfig: string, manifest: string): Promise<void
   // The controller is last, so that it exists only if everything else does.
   const rank = (object: KubernetesObject): number => (object.kind === "Namespace" ? 0 : isController(object) ? 2 : 1);
   for (const object of objects.toSorted((a, b) => rank(a) - rank(b))) {
-    const path = `${objectPath(object)}?fieldManager=kafka-platform-local&force=true`;
+    const path = `${objectPath(object)}?${FORCED_APPLY_QUERY}`;
     await callClusterApi(kubeconfig, path, { method: "PATCH", body: object }).catch((error: unknown) => {
       throw new LocalSetupError(
         `Could not install cert-manager's ${object.kind} ${object.metadata.name}: ${messageFromThrownValue(error)}\n` +

@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
-import { request } from "node:https";
 import { join } from "node:path";
-import { LocalSetupError, messageFromThrownValue } from "../errors.ts";
+import { type ApiRequest, FORCED_APPLY_QUERY, sendApiRequest } from "../apiRequest.ts";
 import { EMBEDDED_NETWORK, type EmbeddedClusterPaths } from "../layout.ts";
 import { readAdminToken } from "./pki.ts";
 
@@ -20,64 +19,33 @@ export interface MinimalKubeObject {
 }
 
 /**
- * The timeout is generous because the API server responds slowly while the machine is also building or running tests.
- */
-const RESPONSE_TIMEOUT_MS = 30_000;
-
-/**
- * Calls the cluster's API server as the administrator.
+ * Calls the cluster's API server as the administrator. It does not read the kubeconfig, which other tools may have changed.
  * @returns the response body as text
- * @throws LocalSetupError if there is no response or its status is not 2xx
+ * @throws Error if there is no response or its status is not 2xx
  */
 export async function callEmbeddedApiServer(
   paths: EmbeddedClusterPaths,
-  method: string,
   path: string,
-  body?: unknown,
+  request?: ApiRequest,
 ): Promise<string> {
   const ca = readFileSync(join(paths.pki, "ca.crt"));
-  return await new Promise((resolve, reject) => {
-    const headers = {
-      authorization: `Bearer ${readAdminToken(paths)}`,
-      "content-type": "application/apply-patch+yaml",
-    };
-    const call = request(
-      new URL(path, EMBEDDED_NETWORK.api),
-      { method, ca, headers, timeout: RESPONSE_TIMEOUT_MS, agent: false },
-      (response) => {
-        let text = "";
-        response.setEncoding("utf8");
-        response.on("data", (chunk: string) => (text += chunk));
-        response.on("end", () => {
-          const status = response.statusCode ?? 0;
-          if (status >= 200 && status < 300) resolve(text);
-          else reject(new LocalSetupError(`${method} ${path} answered ${status}: ${text.slice(0, 500)}`));
-        });
-      },
-    );
-    call.on("error", reject);
-    call.on("timeout", () =>
-      call.destroy(new LocalSetupError(`${method} ${path} got no response within ${RESPONSE_TIMEOUT_MS / 1000} s`)),
-    );
-    call.end(body === undefined ? undefined : JSON.stringify(body));
-  });
+  const credentials = { token: readAdminToken(paths) };
+  return await sendApiRequest({ server: EMBEDDED_NETWORK.api, ca, credentials }, path, request);
 }
 
 /** Applies one object with server-side apply at its path, such as `/apis/storage.k8s.io/v1/storageclasses/standard`. */
 export async function applyClusterObject(paths: EmbeddedClusterPaths, path: string, object: object): Promise<void> {
-  await callEmbeddedApiServer(paths, "PATCH", `${path}?fieldManager=kafka-platform-local&force=true`, object);
+  await callEmbeddedApiServer(paths, `${path}?${FORCED_APPLY_QUERY}`, { method: "PATCH", body: object });
 }
 
 /** Deletes one object without a grace period. It is not an error if the object is already gone. */
 export async function deleteClusterObject(paths: EmbeddedClusterPaths, path: string): Promise<void> {
-  await callEmbeddedApiServer(paths, "DELETE", `${path}?gracePeriodSeconds=0`).catch((error: unknown) => {
-    if (!messageFromThrownValue(error).includes(" answered 404: ")) throw error;
-  });
+  await callEmbeddedApiServer(paths, `${path}?gracePeriodSeconds=0`, { method: "DELETE", mayBeMissing: true });
 }
 
 /** Returns all objects of a collection. */
 export async function listClusterObjects(paths: EmbeddedClusterPaths, path: string): Promise<MinimalKubeObject[]> {
-  return (JSON.parse(await callEmbeddedApiServer(paths, "GET", path)) as { items: MinimalKubeObject[] }).items;
+  return (JSON.parse(await callEmbeddedApiServer(paths, path)) as { items: MinimalKubeObject[] }).items;
 }
 
 /** Returns whether the object has a condition of this type with the status `True`. */

@@ -120,7 +120,10 @@ async function waitUntilWebhookIsCalled(paths: EmbeddedClusterPaths): Promise<vo
   const deadline = Date.now() + 60_000;
   let outcome = "";
   while (Date.now() < deadline) {
-    outcome = await callEmbeddedApiServer(paths, "PATCH", path, malformedRequest).then(() => "accepted", String);
+    outcome = await callEmbeddedApiServer(paths, path, { method: "PATCH", body: malformedRequest }).then(
+      () => "accepted",
+      String,
+    );
     if (outcome.includes("denied the request: spec.request:")) return;
     await sleep(100);
   }

@@ -93,7 +93,7 @@ export function controlPlaneProcesses(
         "--feature-gates=SizeBasedListCostEstimate=false,WatchList=false",
       ],
       files: [pki("api.crt")],
-      healthy: () => callEmbeddedApiServer(paths, "GET", "/readyz").then(Boolean, () => false),
+      healthy: () => callEmbeddedApiServer(paths, "/readyz").then(Boolean, () => false),
     },
     "kube-controller-manager": {
       name: "kube-controller-manager",
