@@ -13,7 +13,7 @@ import { planLosses } from "./approvals/plannedLosses.ts";
 import { findClusterProblems } from "./clusterCheck/index.ts";
 import { loadDeploymentSettings } from "./deploymentSettings.ts";
 import { type PlatformInput, resolveSettingInputs } from "./embedding/inputs.ts";
-import { createClusterLookups, type LookupOverrides } from "./embedding/lookups.ts";
+import { type CheckOverrides, createClusterLookups, writesFiles } from "./embedding/lookups.ts";
 import { assertPlatformNotMoved } from "./embedding/moved.ts";
 import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/options.ts";
 import { toPlainSettings } from "./embedding/plainSettings.ts";
@@ -83,14 +83,14 @@ export interface CheckedDeployment {
 export async function checkDeployment(
   input: PlatformInput,
   options: ResolvedOptions,
-  lookups: LookupOverrides = {},
+  overrides: CheckOverrides = {},
 ): Promise<CheckedDeployment> {
   const pendingInput = Promise.resolve(typeof input === "function" ? input : resolveSettingInputs(input));
   // Wait for the settings before calling `awaitAllPlatformChecks`, which makes the other platforms wait for this one.
   // If a setting is an output of another platform, the two platforms would otherwise wait for each other.
   await Promise.allSettled([pendingInput]);
   const pendingChecks = pendingInput
-    .then((plainInput) => runChecks(plainInput, options, lookups))
+    .then((plainInput) => runChecks(plainInput, options, overrides))
     .catch((error: unknown) => {
       throw input === readPulumiConfig ? errorInStackFile(error, currentStackFile()) : error;
     })
@@ -107,12 +107,11 @@ const currentStackFile = (): StackFileLocation => ({
 async function runChecks(
   input: Parameters<typeof loadDeploymentSettings>[1],
   options: ResolvedOptions,
-  overrides: LookupOverrides,
+  { lookups: overrides = {}, skipClusterChecks = false }: CheckOverrides,
 ): Promise<CheckedDeployment> {
   const { location, scope } = options;
   const lookups = createClusterLookups(options.kubernetes, overrides);
-  // Tests pass `findVolumes` when they run without a cluster, so in that case skip the checks that need a real cluster.
-  const queriesCluster = overrides.findVolumes === undefined && !isUnitTest();
+  const queriesCluster = !skipClusterChecks && !isUnitTest();
   const isWholeProgram = input === readPulumiConfig;
 
   const state = isUnitTest() ? { outputs: {}, resources: {} } : await readStackState(isWholeProgram);
@@ -211,7 +210,7 @@ async function runChecks(
   const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
   // A provider that writes files has no cluster in which it could overwrite a field.
-  const overwrite = mayOverwriteFields(problems) || Boolean(options.kubernetes?.["renderYamlToDirectory"]);
+  const overwrite = mayOverwriteFields(problems) || writesFiles(options.kubernetes);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   // An empty state alone is not enough, because the volumes and brokers of an earlier stack may still exist.
   const isNewCluster = previous.applied === undefined && identity.isGone === true;

@@ -4,7 +4,7 @@ import type { Settings } from "../../components/settings.ts";
 import type { OccupantLookup } from "../ownership/deployment.ts";
 import type { VolumeLookup } from "../state/existingVolumes.ts";
 import type { OwnerLookup } from "../state/foreignObjects.ts";
-import type { LookupOverrides } from "./lookups.ts";
+import type { CheckOverrides } from "./lookups.ts";
 import type { PlatformOptions } from "./options.ts";
 
 /** Lists the StatefulSets of brokers in the namespace. */
@@ -12,7 +12,8 @@ type RunningBrokersLookup = (settings: Settings) => Promise<readonly { readonly 
 
 /**
  * Functions that tests pass to `kafkaPlatform` instead of options, to replace the queries to the Kubernetes cluster. If
- * `findVolumes` is passed, each omitted function defaults to returning an empty list.
+ * `findVolumes` is passed, each omitted function defaults to returning an empty list, and the checks that need a real
+ * cluster are skipped, as in earlier releases.
  */
 export type LookupArguments = [
   findVolumes?: VolumeLookup | undefined,
@@ -32,12 +33,12 @@ const toOccupantLookup =
 
 export function parsePlatformOptions([first = {}, findOwners, findBrokers]: PlatformArguments): {
   readonly options: PlatformOptions;
-  readonly lookups: LookupOverrides;
+  readonly overrides: CheckOverrides;
 } {
   if (typeof first !== "function")
     return {
       options: first,
-      lookups: { findOwners, findOccupants: findBrokers && toOccupantLookup(findBrokers) },
+      overrides: { lookups: { findOwners, findOccupants: findBrokers && toOccupantLookup(findBrokers) } },
     };
   const findNothing = () => Promise.resolve([]);
   const lookups = {
@@ -47,5 +48,5 @@ export function parsePlatformOptions([first = {}, findOwners, findBrokers]: Plat
     listLiveObjects: findNothing,
     findTraits: () => Promise.resolve({}),
   };
-  return { options: {}, lookups };
+  return { options: {}, overrides: { lookups, skipClusterChecks: true } };
 }

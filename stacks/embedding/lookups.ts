@@ -42,6 +42,16 @@ export type LookupOverrides = {
   readonly [K in keyof KubernetesClusterLookups]?: KubernetesClusterLookups[K] | undefined;
 };
 
+/** Lets a test run the checks without a cluster. */
+export interface CheckOverrides {
+  readonly lookups?: LookupOverrides;
+  /**
+   * Skips the checks that need a real cluster, such as those of its nodes, storage and certificate Secrets. They are
+   * always skipped under Pulumi's mocks in a user's unit test. Defaults to false.
+   */
+  readonly skipClusterChecks?: boolean;
+}
+
 /** A unit test deploys to an empty cluster, and must not reach the cluster of the developer's kubeconfig. */
 const EMPTY_CLUSTER: LookupOverrides = {
   findVolumes: () => Promise.resolve({ claims: [] }),
@@ -51,6 +61,10 @@ const EMPTY_CLUSTER: LookupOverrides = {
   listLiveObjects: () => Promise.resolve([]),
   findPause: () => Promise.resolve(undefined),
 };
+
+/** Whether a provider writes manifests to a folder, and therefore has no cluster. */
+export const writesFiles = (provider: ProviderConfig | undefined): boolean =>
+  Boolean(provider?.["renderYamlToDirectory"]);
 
 /**
  * Returns the lookups for the cluster of `provider`, or for the cluster in the settings if there is no provider.
@@ -74,28 +88,24 @@ export function createClusterLookups(
     findOccupants:
       overrides.findOccupants ??
       (async (settings, footprint) =>
-        provider?.["renderYamlToDirectory"]
+        writesFiles(provider)
           ? undefined
           : readOccupants(await loadKubernetesClient(withProviderCluster(settings).kubernetes), footprint)),
     findTraits:
       overrides.findTraits ??
       (async (settings) =>
-        provider?.["renderYamlToDirectory"]
-          ? { isRendered: true }
-          : findTraitsOfCluster(withProviderCluster(settings))),
+        writesFiles(provider) ? { isRendered: true } : findTraitsOfCluster(withProviderCluster(settings))),
     readFacts:
       overrides.readFacts ?? (async (settings, needs) => readFactsOfCluster(withProviderCluster(settings), needs)),
     listLiveObjects:
       overrides.listLiveObjects ??
-      (async (settings) =>
-        provider?.["renderYamlToDirectory"] ? [] : listLiveObjectsInCluster(withProviderCluster(settings))),
+      (async (settings) => (writesFiles(provider) ? [] : listLiveObjectsInCluster(withProviderCluster(settings)))),
     listCertificateSecrets:
       overrides.listCertificateSecrets ??
       (async (settings) => listCertificateSecretsInCluster(withProviderCluster(settings))),
     findPause:
       overrides.findPause ??
-      (async (settings) =>
-        provider?.["renderYamlToDirectory"] ? undefined : findPauseInCluster(withProviderCluster(settings))),
+      (async (settings) => (writesFiles(provider) ? undefined : findPauseInCluster(withProviderCluster(settings)))),
     waitForJobExit:
       overrides.waitForJobExit ??
       (async (settings, job, signal) => waitForJobExitInCluster(withProviderCluster(settings), job, signal)),

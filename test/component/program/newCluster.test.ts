@@ -153,11 +153,15 @@ describe("the steps of a new cluster", function () {
       let hasWait: boolean | undefined;
       await runWithMocks(async () => {
         const checked = await checkDeployment(STACK, await resolvePlatformOptions({}), {
-          findVolumes: () => (volumes instanceof Error ? Promise.reject(volumes) : Promise.resolve(volumes)),
-          findOwners: () => Promise.resolve([]),
-          findOccupants: () => Promise.resolve(undefined),
-          findTraits: () => Promise.resolve({}),
-          waitForJobExit: () => Promise.resolve(true),
+          skipClusterChecks: true,
+          lookups: {
+            findVolumes: () => (volumes instanceof Error ? Promise.reject(volumes) : Promise.resolve(volumes)),
+            findOwners: () => Promise.resolve([]),
+            findOccupants: () => Promise.resolve(undefined),
+            findTraits: () => Promise.resolve({}),
+            listLiveObjects: () => Promise.resolve([]),
+            waitForJobExit: () => Promise.resolve(true),
+          },
         });
         hasWait = checked.waitForJobExit !== undefined;
       }, options);
