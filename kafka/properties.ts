@@ -3,6 +3,9 @@
  * the file.
  */
 
+/** The key is the same for a broker and for a topic. */
+export const MIN_ISR_KEY = "min.insync.replicas";
+
 export type KafkaProperty = readonly [key: string, value: string];
 
 export interface PropertyGroup {

@@ -1,18 +1,16 @@
 /** The `connect` settings: the workers, their plugins and the connectors that they run. */
 
 import * as z from "zod";
-import { logLevelsSchema } from "../shared/settings/logLevels.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import {
   countSchema,
   DNS_SUBDOMAIN_PATTERN,
   existingSecretNameSchema,
-  heapSizeSchema,
   imageSchema,
   propertyMapSchema,
-  resourcesSchema,
 } from "../shared/settings/values.ts";
 import { CONNECTOR_STATES } from "./config/connector.ts";
+import { workerSettingsShape } from "./config/workerSchema.ts";
 
 const NAME_PATTERN = /^[a-zA-Z0-9](?:[-._a-zA-Z0-9]*[a-zA-Z0-9])?$/;
 const connectorName = (example: string) =>
@@ -97,24 +95,7 @@ export const connectSettings = defineSettingsSection({
         "Whether to deploy Kafka Connect, which runs connectors that copy data between Kafka and other systems",
     }),
     replicas: countSchema.meta({ description: "Number of Kafka Connect workers" }),
-    heap: heapSizeSchema.meta({ description: "Size of each worker's JVM heap" }),
-    // Optional, because programs that use the component class pass settings of a release that lacks it.
-    jvmOptions: z.array(z.string()).optional().meta({
-      description:
-        "Additional JVM flags for the workers, with one flag in each item. They take precedence over the platform's flags",
-    }),
-    logLevels: logLevelsSchema(
-      "Log levels of the workers. Each key is `root`, a Java package or a class. A change restarts the workers one at a time",
-    ),
-    autoRestart: z.boolean().optional().meta({
-      description:
-        "Whether to restart failed connectors and tasks automatically. The delay between attempts grows from 1 to 60 minutes. Default: false",
-    }),
-    authentication: z.boolean().optional().meta({
-      description:
-        "Whether the workers' REST API requires the generated login in the Secret `kafka-connect-rest-login`. A change restarts the workers one at a time. Default: false",
-    }),
-    resources: resourcesSchema.meta({ description: "CPU and memory of each worker" }),
+    ...workerSettingsShape("kafka-connect-rest-login"),
     aliases: z
       .array(z.string().max(63).regex(DNS_SUBDOMAIN_PATTERN, { error: "expected the name of a Service" }))
       .meta({ description: "Additional Service names under which the REST API of `kafka-connect` is reachable" }),

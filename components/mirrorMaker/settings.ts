@@ -4,17 +4,11 @@ import * as z from "zod";
 import type { UserSettings } from "../../kafka/access/userSettings.ts";
 import type { BrokerIdsView } from "../../kafka/brokers/ids.ts";
 import { CONNECTOR_STATES } from "../connect/config/connector.ts";
+import { workerSettingsShape } from "../connect/config/workerSchema.ts";
 import { CONNECT_SASL_MECHANISMS } from "../connect/config/workers.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
-import { logLevelsSchema } from "../shared/settings/logLevels.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
-import {
-  countSchema,
-  existingSecretNameSchema,
-  heapSizeSchema,
-  propertyMapSchema,
-  resourcesSchema,
-} from "../shared/settings/values.ts";
+import { countSchema, existingSecretNameSchema, propertyMapSchema } from "../shared/settings/values.ts";
 
 const alias = z
   .string()
@@ -76,24 +70,7 @@ export const mirrorMakerSettings = defineSettingsSection({
         "Name of this cluster in MirrorMaker. With `names: prefix`, copies of its topics start with this name",
     }),
     replicas: countSchema.meta({ description: "Number of MirrorMaker workers" }),
-    heap: heapSizeSchema.meta({ description: "Size of each worker's JVM heap" }),
-    // Optional, because programs that use the component class pass settings of a release that lacks it.
-    jvmOptions: z.array(z.string()).optional().meta({
-      description:
-        "Additional JVM flags for the workers, with one flag in each item. They take precedence over the platform's flags",
-    }),
-    logLevels: logLevelsSchema(
-      "Log levels of the workers. Each key is `root`, a Java package or a class. A change restarts the workers one at a time",
-    ),
-    autoRestart: z.boolean().optional().meta({
-      description:
-        "Whether to restart failed connectors and tasks automatically. The delay between attempts grows from 1 to 60 minutes. Default: false",
-    }),
-    authentication: z.boolean().optional().meta({
-      description:
-        "Whether the workers' REST API requires the generated login in the Secret `kafka-mirror-maker-rest-login`. A change restarts the workers one at a time. Default: false",
-    }),
-    resources: resourcesSchema.meta({ description: "CPU and memory of each worker" }),
+    ...workerSettingsShape("kafka-mirror-maker-rest-login"),
     tasks: countSchema.meta({
       description: "Number of tasks among which the partitions are divided, for each cluster and direction",
     }),

@@ -2,7 +2,7 @@
  * Describes the cluster that the verification expects. The Pulumi program writes this spec, and the agent's `verify`
  * command reads it.
  */
-import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { parseJsonFile } from "../../kafka/values/jsonFile.ts";
 
 export interface VerifySpec {
   /** Where the cluster metadata is stored. The quorum checks apply only to `kraft`. */
@@ -53,14 +53,7 @@ export function renderVerifySpec(spec: VerifySpec): string {
  * @throws Error that lists every problem with its path, the actual value and the expected value
  */
 export function parseVerifySpec(file: string, text: string): VerifySpec {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch (error) {
-    throw new Error(`${file}: expected JSON: ${getErrorMessage(error)}`, {
-      cause: error,
-    });
-  }
+  const value = parseJsonFile(file, text);
   const problems: string[] = [];
   checkShape(SPEC_SHAPE, value, "", problems);
   if (problems.length > 0) throw new Error(problems.map((problem) => `${file}: ${problem}`).join("\n"));

@@ -1,13 +1,13 @@
 /** Counts the partitions that lack a leader or replicas. */
+
 import { formatTopicPartition } from "../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../kafka/client/topicConfigs.ts";
+import { MIN_ISR_KEY } from "../../kafka/properties.ts";
 import type { Reassignments } from "./quorum.ts";
 import type { AffectedPartitions, PartitionsStatus } from "./report.ts";
 
 export type Metadata = KafkaResponse<"Metadata">;
-
-const MIN_ISR_KEY = "min.insync.replicas";
 
 /** Returns `min.insync.replicas` by topic, but only for the topics that have a replica out of sync. */
 export async function readMinIsr(client: KafkaClusterClient, { topics }: Metadata): Promise<Map<string, number>> {

@@ -1,6 +1,6 @@
 /** The declared form of a connector. The program writes it to a ConfigMap, and the agent reads it from there. */
 
-import { getErrorMessage } from "../../../kafka/values/messageText.ts";
+import { parseJsonFile } from "../../../kafka/values/jsonFile.ts";
 import { formatRedacted } from "../../../kafka/values/redaction.ts";
 
 export const CONNECTOR_STATES = ["running", "paused", "absent"] as const;
@@ -44,14 +44,7 @@ export const renderConnector = (connector: ConnectorSpec): string => `${JSON.str
  * @throws Error that says what was found and what was expected
  */
 export function parseConnector(file: string, text: string): ConnectorSpec {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch (error) {
-    throw new Error(`${file}: expected JSON: ${getErrorMessage(error)}`, {
-      cause: error,
-    });
-  }
+  const value = parseJsonFile(file, text);
   const { name, state, config, autoRestart } = (value ?? {}) as Partial<Record<keyof ConnectorSpec, unknown>>;
   const expected = (key: string, what: string, found: unknown) =>
     new Error(`${file}: ${key}: found ${formatRedacted(found, key)}, expected ${what}`);

@@ -5,13 +5,13 @@ import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../kafka/client/quorum.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { expandBelowFreePercent } from "../../../kafka/diskHeadroom.ts";
+import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { MAX_QUORUM_LAG_MS } from "../../brokers/job/sidecar/rules.ts";
 import { parseClaimBytes } from "../../shared/runtime/claims.ts";
 import { brokerPodNames, type DesiredBrokerVolumes } from "./input.ts";
 
-const MIN_ISR = "min.insync.replicas";
 /**
  * The percentage of a new volume that must stay free, in addition to the percentage at which the disk guard would
  * expand it again.
@@ -40,7 +40,7 @@ export async function checkBrokerDataRedundancy(
   const { brokers, partitions } = await readClusterState(cluster);
   const affected = partitions.filter(({ replicas }) => replicas.some((id) => ids.includes(id)));
   const topicNames = (found: typeof affected) => [...new Set(found.map(({ topic }) => topic))];
-  const described = await describeTopicConfigs(cluster, topicNames(affected), [MIN_ISR]);
+  const described = await describeTopicConfigs(cluster, topicNames(affected), [MIN_ISR_KEY]);
   const minimum = new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
   const single = topicNames(affected.filter(({ target }) => target.length < 2));
   const tight = topicNames(affected.filter(({ topic, target }) => target.length <= (minimum.get(topic) ?? 1)));
@@ -67,7 +67,7 @@ export async function checkBrokerDataRedundancy(
     refusals: [
       ...describeAll("with replication factor 1 would lose all records; raise it first", "topic", single),
       ...describeAll(
-        `would reject writes with acks=all during the replacement; raise the replication factor above ${MIN_ISR} first`,
+        `would reject writes with acks=all during the replacement; raise the replication factor above ${MIN_ISR_KEY} first`,
         "topic",
         tight.filter((topic) => !single.includes(topic)),
       ),

@@ -1,12 +1,13 @@
 /** Pure functions that decide which changes must wait while a topic is refused. All other changes are applied. */
 
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
+import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { findSwitchingLogins } from "../../users/job/switchingLogins.ts";
 import { activeLimitKeys, INHERITED_CONFIGS, type TopicConfig } from "../losses.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { ActualTopic, ReconcileAction } from "./plan.ts";
-import { MIN_ISR_KEY, raisesMinIsr } from "./stages.ts";
+import { raisesMinIsr } from "./stages.ts";
 import { inheritedKeyOf, mayLowerDefault, withChanges } from "./unapproved.ts";
 
 export interface HeldBackInput {

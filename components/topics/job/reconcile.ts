@@ -7,6 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { backoffDelayMs, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
@@ -30,7 +31,7 @@ import {
   remoteLogMetadataWarning,
   unlimitedRemoteLogMetadataSpec,
 } from "./remoteLogMetadata.ts";
-import { desiredInternalTopics, MIN_ISR_KEY, REPLICATED_INTERNAL_TOPICS } from "./stages.ts";
+import { desiredInternalTopics, REPLICATED_INTERNAL_TOPICS } from "./stages.ts";
 
 export type {
   DesiredClusterState,

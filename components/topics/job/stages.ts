@@ -3,12 +3,11 @@
  * rejects such writes while fewer replicas are in sync than min.insync.replicas requires. That config is therefore
  * raised after replicas are added, and lowered before replicas are removed.
  */
+import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { ActualTopic, ReconcileAction } from "./plan.ts";
 import { REMOTE_LOG_METADATA_TOPIC, UNLIMITED_RETENTION_BYTES_CONFIG } from "./remoteLogMetadata.ts";
-
-export const MIN_ISR_KEY = "min.insync.replicas";
 
 /**
  * The topics that the brokers create themselves. Settings such as `offsets.topic.replication.factor` only apply when

@@ -9,6 +9,7 @@ import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kaf
 import { describeQuorum, findLaggingVoterIds } from "../../../kafka/client/quorum.ts";
 import { describeErrorCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
+import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { getErrorMessage, pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { ConnectRestClient } from "../../connect/job/rest.ts";
@@ -50,7 +51,6 @@ export interface VerifyCheck {
 /** A check throws this for a finding that does not fail the verification. */
 export class CheckWarning extends Error {}
 
-const MIN_ISR = "min.insync.replicas";
 const MAX_VOTER_LAG_MS = 30_000;
 const CONNECT_TIMEOUT_MS = 5_000;
 const NO_REGISTRY = "not part of this stack";
@@ -146,7 +146,7 @@ async function checkCriticalTopics({ cluster, spec }: VerifyContext): Promise<st
   const described = await describeTopicConfigs(
     cluster,
     names.filter((name) => topics.has(name)),
-    [MIN_ISR],
+    [MIN_ISR_KEY],
   );
   const minIsr = new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value)]));
   const problems = spec.criticalTopics.flatMap(({ name, replicationFactor, minInSyncReplicas }) => {
@@ -154,7 +154,7 @@ async function checkCriticalTopics({ cluster, spec }: VerifyContext): Promise<st
     if (!topic) return [`${name} does not exist`];
     const rows = [
       ["replication factor", topic.replicationFactor, replicationFactor],
-      [MIN_ISR, minIsr.get(name) ?? Number.NaN, minInSyncReplicas],
+      [MIN_ISR_KEY, minIsr.get(name) ?? Number.NaN, minInSyncReplicas],
     ] as const;
     return rows.flatMap(([label, found, wanted]) =>
       found === wanted ? [] : [`${name}: found ${label} ${found}, expected ${wanted}`],

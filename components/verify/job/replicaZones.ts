@@ -1,11 +1,12 @@
 /** Finds the topics that the loss of one zone would take below `min.insync.replicas`. */
+
 import { VERIFY_TOPIC } from "../../../kafka/access/platformUsers.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
+import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { BrokerZones, ReplicaZoneReport, TopicSample } from "../zoneReport.ts";
 
-const MIN_ISR = "min.insync.replicas";
 const EXAMPLES = 3;
 
 /**
@@ -47,7 +48,7 @@ async function readTopics(cluster: KafkaClusterClient): Promise<TopicReplicas[]>
   const partitionsByTopic = new Map(topics.map(({ name, partitions }) => [name ?? "", partitions]));
   // No application depends on the topic of the verification.
   partitionsByTopic.delete(VERIFY_TOPIC);
-  const described = await describeTopicConfigs(cluster, [...partitionsByTopic.keys()], [MIN_ISR]);
+  const described = await describeTopicConfigs(cluster, [...partitionsByTopic.keys()], [MIN_ISR_KEY]);
   return described.map(({ resourceName: name, configs }) => ({
     name,
     minIsr: Number(configs[0]?.value ?? 1),

@@ -89,7 +89,8 @@ const LASTING_KINDS = ["ServiceAccount", "Service", "StatefulSet"];
 
 /**
  * Whether the state describes another Kubernetes cluster than the client reaches, because none of its objects exists there
- * with the stored uid. A state without such objects belongs to no cluster yet.
+ * with the stored uid. A state without such objects belongs to no cluster yet. This is stricter than `judgeCluster`, which
+ * also accepts a restored copy with the same Kafka cluster id. A lock may belong to a deployment that still runs in the original.
  */
 export async function isOfAnotherCluster(
   { resources = [] }: StateWithPendingOperations,

@@ -1,4 +1,5 @@
 /** Helps to send the checks' requests, and to tell a missing right from a refusal. */
+import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import type { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 
@@ -22,11 +23,9 @@ export function withTimeLimit(client: ApiClient, timeLimitMs: number, signal: Ab
 /** Like `Promise.all` over `map`, with a limit on the number of calls at a time. */
 export async function mapInParallel<T, R>(items: readonly T[], call: (item: T) => Promise<R>): Promise<R[]> {
   const results: R[] = [];
-  const queue = items.entries();
-  const work = async (): Promise<void> => {
-    for (const [index, item] of queue) results[index] = await call(item);
-  };
-  await Promise.all(Array.from({ length: MAX_PARALLEL_REQUESTS }, work));
+  await forEachConcurrently(items.entries(), MAX_PARALLEL_REQUESTS, async ([index, item]) => {
+    results[index] = await call(item);
+  });
   return results;
 }
 

@@ -2,6 +2,7 @@
  * Checks that a cluster is healthy enough to give up a broker. The quorum must be able to lose a voter, and every
  * partition must be writable, fully replicated and not being reassigned.
  */
+
 import { UnsupportedApiError } from "@platformatic/kafka";
 import {
   type ClusterState,
@@ -13,6 +14,7 @@ import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts"
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeErrorCode } from "../../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
+import { MIN_ISR_KEY } from "../../../../kafka/properties.ts";
 import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { MAX_QUORUM_LAG_MS } from "../../../brokers/job/sidecar/rules.ts";
@@ -21,7 +23,6 @@ import { type RemainingBrokerOptions, remainingBrokerIds, toRemainingBrokers } f
 /** Lagging replicas on brokers that are being removed are ignored. */
 export type ClusterHealthOptions = RemainingBrokerOptions;
 
-const MIN_ISR = "min.insync.replicas";
 const formatIds = (ids: readonly number[]) => `[${ids.join(", ")}]`;
 
 export interface ClusterHealth {
@@ -124,11 +125,11 @@ function offlineProblems({ partitions }: ClusterState): string[] {
 
 async function minIsrProblems(cluster: KafkaClusterClient, state: ClusterState): Promise<string[]> {
   const short = state.partitions.filter(({ isr, replicas }) => isr.length < replicas.length);
-  const described = await describeTopicConfigs(cluster, [...new Set(short.map(({ topic }) => topic))], [MIN_ISR]);
+  const described = await describeTopicConfigs(cluster, [...new Set(short.map(({ topic }) => topic))], [MIN_ISR_KEY]);
   const minimum = new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
   const below = short.filter(({ topic, isr }) => isr.length < (minimum.get(topic) ?? 1));
   return describePartitions(
-    `below ${MIN_ISR}`,
+    `below ${MIN_ISR_KEY}`,
     below,
     ({ isr, topic }) => `in sync ${formatIds(isr)}, required ${minimum.get(topic) ?? 1}`,
   );

@@ -1,5 +1,7 @@
 /** Selects the pods whose servers started before their certificate was renewed, for the restart loop. */
+
 import { TransientError } from "../../../../kafka/client/retry.ts";
+import { HOUR_MS } from "../../../../kafka/values/units.ts";
 import { formatWindowTime, isWindowOpen, type Maintenance, nextWindowStart } from "../../../maintenance/windows.ts";
 import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
 import type { FoundPod, PodSelector } from "../restart/target.ts";
@@ -15,7 +17,7 @@ import {
 } from "./nodes.ts";
 
 /** The CronJob runs when a window opens, and then at least at this interval. */
-const RUN_INTERVAL_MS = 3_600_000;
+const RUN_INTERVAL_MS = HOUR_MS;
 
 export const formatTime = (milliseconds: number): string =>
   new Date(milliseconds).toISOString().replace(/\.\d+Z$/, "Z");

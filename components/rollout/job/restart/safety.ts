@@ -2,12 +2,14 @@
  * Asks Kafka whether it can spare a node right now. Readiness alone is not enough, because a pod stays Ready for up to
  * half a minute after its server has failed.
  */
+
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { formatTopicPartition } from "../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeError, describeErrorCode, TransientError } from "../../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
+import { MIN_ISR_KEY } from "../../../../kafka/properties.ts";
 import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { brokerStopBlockers, MAX_QUORUM_LAG_MS, topicsNeedingMinIsrCheck } from "../../../brokers/job/sidecar/rules.ts";
@@ -91,7 +93,7 @@ export async function findBrokerBlockers(
 }
 
 async function readMinIsr(cluster: KafkaClusterClient, topics: readonly string[]): Promise<Map<string, number>> {
-  const described = topics.length === 0 ? [] : await describeTopicConfigs(cluster, topics, ["min.insync.replicas"]);
+  const described = topics.length === 0 ? [] : await describeTopicConfigs(cluster, topics, [MIN_ISR_KEY]);
   return new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
 }
 

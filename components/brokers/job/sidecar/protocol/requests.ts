@@ -2,9 +2,11 @@
  * The Kafka requests that the sidecar sends, each with a parser for its response. They use versions that Kafka 3.9 and
  * later support.
  */
+
 import type { LookupFunction } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import { additionalListenerKafkaName } from "../../../../../kafka/additionalListeners.ts";
+import { MIN_ISR_KEY } from "../../../../../kafka/properties.ts";
 import {
   encodeCompactArray,
   encodeCompactString,
@@ -189,15 +191,13 @@ function describeConfigsRequest<T>(
   };
 }
 
-const MIN_ISR = "min.insync.replicas";
-
 /** Builds a request for the effective `min.insync.replicas` of topics. Deleted topics are omitted from the result. */
 export const minIsrRequest = (topics: readonly string[]): SidecarRequest<ReadonlyMap<string, number>> =>
   describeConfigsRequest(
     RESOURCE_TYPES.topic,
     topics,
-    [MIN_ISR],
-    (rows) => new Map(rows.filter(({ key }) => key === MIN_ISR).map(({ name, value }) => [name, Number(value)])),
+    [MIN_ISR_KEY],
+    (rows) => new Map(rows.filter(({ key }) => key === MIN_ISR_KEY).map(({ name, value }) => [name, Number(value)])),
   );
 
 /** Builds a request for whether broker `id` has this config. Kafka hides the value of a config that it does not know. */
