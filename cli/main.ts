@@ -4,12 +4,14 @@ import { colorsFor } from "../deploy/colors.ts";
 import { stripErrorLabel } from "../deploy/errorText.ts";
 import { UsageError } from "../deploy/usageError.ts";
 import { commandLine } from "../kafka/values/commandLine.ts";
+import type { FailureBehavior } from "./parser/behavior.ts";
 import { bindInput } from "./parser/bind.ts";
 import { isGroup } from "./parser/definition.ts";
 import { EXIT_CODE_EXCEPTIONS, EXIT_CODE_ROWS, EXIT_CODES } from "./parser/exitCodes.ts";
 import { checkOptionEffects } from "./parser/ineffectiveOptions.ts";
 import { createProgram } from "./parser/program.ts";
-import { isReleasedForm, type ScannedCommandLine, scanCommandLine } from "./parser/scan.ts";
+import { translateForm } from "./parser/releasedForms.ts";
+import { type ScannedCommandLine, scanCommandLine } from "./parser/scan.ts";
 import { assertNoSwallowedOptions } from "./parser/swallowedOptions.ts";
 import { unknownCommandError } from "./parser/unknownCommand.ts";
 import { printVersion } from "./parser/version.ts";
@@ -47,7 +49,7 @@ async function dispatch(words: readonly string[], scanned: ScannedCommandLine, s
 }
 
 /** Prints a failure without its stack trace, and returns its exit code. */
-async function reportFailure(error: unknown, scanned: ScannedCommandLine): Promise<number> {
+async function reportFailure(error: unknown, scanned: ScannedCommandLine, onFailure: FailureBehavior): Promise<number> {
   // Commander also throws after it has printed a help text.
   if (error instanceof CommanderError && error.code.startsWith("commander.help"))
     return error.exitCode === 0 ? EXIT_CODES.done : EXIT_CODES.usage;
@@ -58,7 +60,7 @@ async function reportFailure(error: unknown, scanned: ScannedCommandLine): Promi
     return EXIT_CODES.usage;
   }
   const { reportCommandFailure } = await import("./commands/failure.ts");
-  return reportCommandFailure(error, isReleasedForm(scanned), scanned.options.has("--verbose"));
+  return reportCommandFailure(error, { ...onFailure, verbose: scanned.options.has("--verbose") });
 }
 
 /** Runs the command that the words after the program's name describe, and sets the exit code. */
@@ -86,9 +88,7 @@ export async function runCommandLine(allWords: readonly string[]): Promise<void>
   try {
     await dispatch(words, scanned, showsHelp);
   } catch (error) {
-    const code = await reportFailure(error, scanned);
-    // In earlier releases, only `deploy` distinguished between failures.
-    const hasOneFailureCode = isReleasedForm(scanned) && scanned.path[0] !== "deploy";
-    process.exitCode = hasOneFailureCode ? Math.min(code, EXIT_CODES.failed) : code;
+    const { onFailure } = translateForm(scanned);
+    process.exitCode = Math.min(await reportFailure(error, scanned, onFailure), onFailure.maxExitCode ?? Infinity);
   }
 }

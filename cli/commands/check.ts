@@ -14,12 +14,12 @@ import { explainSettings, formatExplainedSettings } from "../../stacks/settings/
 import { SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
 import { isSettingPath, settingKeysAt } from "../../stacks/settings/schemaKeys.ts";
 import { LATEST_POD_DEFAULTS, podDefaultsOverride } from "../../stacks/state/automaticSettings.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { ExitCodeBehavior } from "../parser/behavior.ts";
 import { type OutputFlags, printResult, printStderr } from "./output.ts";
 import { exitCodeForProblems, formatProblemsFor } from "./problems.ts";
 import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
-type ConfigInput = SettingsFlags & OutputFlags & CommandInput;
+type ConfigInput = SettingsFlags & OutputFlags & ExitCodeBehavior;
 
 /** Returns the settings, or prints their problems as the command's result. */
 function loadOrReport(input: ConfigInput, choose?: SettingChooser): LoadedStackSettings | undefined {
@@ -28,7 +28,7 @@ function loadOrReport(input: ConfigInput, choose?: SettingChooser): LoadedStackS
   } catch (error) {
     if (!(error instanceof SettingsError)) throw error;
     printResult(error.problems, formatReport(error.problems).join("\n"), input);
-    process.exitCode = input.isReleasedForm ? 1 : exitCodeForProblems(error.problems);
+    process.exitCode = input.problemsExitCode ?? exitCodeForProblems(error.problems);
     return undefined;
   }
 }

@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { basename } from "node:path";
 import { createInterface } from "node:readline/promises";
 import { pauseCommandTime } from "../../deploy/progress/commandTime.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { ConfirmationBehavior } from "../parser/behavior.ts";
 
-export interface ConfirmationFlags extends CommandInput {
+export interface ConfirmationFlags extends ConfirmationBehavior {
   readonly yes?: boolean;
   readonly dryRun?: boolean;
   readonly allowDataLoss?: boolean;
@@ -47,7 +47,7 @@ export async function requireConfirmation(question: string, { yes, dryRun }: Con
 
 /**
  * Asks the user to type the stack's name, because people type "y" and `--yes` out of habit. `--allow-data-loss` turns
- * this into an ordinary question. The released forms accept `--yes` alone.
+ * this into an ordinary question.
  * @param stack the stack's name, or `organization/project/name`
  * @param warning describes what will be deleted, and where
  * @param noun what `stack` is the name of, because some commands accept a namespace instead
@@ -58,9 +58,11 @@ export async function confirmDataLoss(
   flags: ConfirmationFlags,
   noun = "stack",
 ): Promise<void> {
-  const { allowDataLoss, dryRun, isReleasedForm, yes } = flags;
-  if (dryRun || allowDataLoss || (isReleasedForm && yes)) return requireConfirmation(`${warning}\nContinue?`, flags);
-  if (!process.stdin.isTTY && !isReleasedForm) throw new DataLossNotAllowedError();
+  const { allowDataLoss, dryRun, yes, yesConfirmsDataLoss } = flags;
+  if (dryRun || allowDataLoss || (yesConfirmsDataLoss && yes))
+    return requireConfirmation(`${warning}\nContinue?`, flags);
+  // If --yes is enough, `ask` reports the missing terminal and suggests that flag.
+  if (!process.stdin.isTTY && !yesConfirmsDataLoss) throw new DataLossNotAllowedError();
   const name = basename(stack);
   await ask(`${warning}\nType the name of the ${noun}, ${name}, to continue: `, (answer) =>
     [name, stack].includes(answer),

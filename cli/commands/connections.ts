@@ -4,7 +4,7 @@ import { connections, formatClientTcpConnections, formatConnectionTable } from "
 import { colorsFor } from "../../deploy/colors.ts";
 import type { EngineOptions } from "../../deploy/engine/engine.ts";
 import { UsageError } from "../../deploy/usageError.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { OutputBehavior } from "../parser/behavior.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { type OutputFlags, printResult, printStderr } from "./output.ts";
 import type { StackInput } from "./target/cluster.ts";
@@ -13,7 +13,7 @@ import { resolveEngineTarget } from "./target/engine.ts";
 const DEFAULT_WATCH_SECONDS = 30;
 const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-interface ConnectionsInput extends CommandInput, StackInput, OutputFlags {
+interface ConnectionsInput extends OutputBehavior, StackInput, OutputFlags {
   readonly oldClients?: boolean;
   readonly seconds?: number;
 }
@@ -23,7 +23,8 @@ export async function runConnections(input: ConnectionsInput): Promise<void> {
   const { engine } = await resolveEngineTarget(input.stack, input);
   if (input.oldClients) return printOldClients(input, engine);
   const found = await connections(input.stack, engine);
-  printResult(found, input.isReleasedForm ? formatClientTcpConnections(found) : formatConnectionTable(found), input);
+  const format = input.connectionsFormat === "list" ? formatClientTcpConnections : formatConnectionTable;
+  printResult(found, format(found), input);
 }
 
 async function printOldClients(input: ConnectionsInput, engine: EngineOptions): Promise<void> {

@@ -5,6 +5,7 @@ import * as errors from "../../deploy/engine/errors.ts";
 import { formatOmittedProviderErrors } from "../../deploy/engine/reports/resourceFailure.ts";
 import { stripErrorLabel } from "../../deploy/errorText.ts";
 import { wrapProse } from "../../deploy/progress/wrapLines.ts";
+import type { FailureBehavior } from "../parser/behavior.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { DataLossNotAllowedError, DryRunEnd, NotConfirmedError } from "./confirm.ts";
 import { wasInterrupted } from "./engine/stopSignal.ts";
@@ -50,15 +51,22 @@ async function formatFailure(error: unknown, verbose: boolean): Promise<string> 
   return wrapProse([text, ...(verbose ? formatOmittedProviderErrors(error.resources) : [])].join("\n"), process.stderr);
 }
 
+interface FailureOptions extends Pick<FailureBehavior, "settingsErrorExitCode"> {
+  readonly verbose?: boolean;
+}
+
 /** Prints a failure without its stack trace, and returns its exit code. */
-export async function reportCommandFailure(error: unknown, isReleasedForm: boolean, verbose = false): Promise<number> {
+export async function reportCommandFailure(
+  error: unknown,
+  { settingsErrorExitCode, verbose = false }: FailureOptions = {},
+): Promise<number> {
   if (error instanceof DryRunEnd) {
     printStderr(error.message);
     return EXIT_CODES.done;
   }
   printStderr(await formatFailure(error, verbose));
   if (wasInterrupted()) return EXIT_CODES.interrupted;
-  return error instanceof SettingsError && !isReleasedForm
-    ? exitCodeForProblems(error.problems)
+  return error instanceof SettingsError
+    ? (settingsErrorExitCode ?? exitCodeForProblems(error.problems))
     : exitCodeForError(error);
 }

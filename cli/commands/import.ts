@@ -9,11 +9,11 @@ import { readClusterFromBrokers } from "../import/brokers.ts";
 import type { SourceCluster } from "../import/source.ts";
 import { generateImportedStackFile } from "../import/stackFile.ts";
 import { readClusterFromStrimzi } from "../import/strimzi/index.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { ExitCodeBehavior } from "../parser/behavior.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { type OutputFlags, printResult } from "./output.ts";
 
-interface ImportInput extends CommandInput, OutputFlags {
+interface ImportInput extends ExitCodeBehavior, OutputFlags {
   readonly stack: string;
   readonly brokers?: string;
   readonly clientConfig?: string;
@@ -48,7 +48,7 @@ export async function runImport(input: ImportInput): Promise<void> {
     `\nTo validate the file, run: ${commandLine(`check ${stack}`)}`,
   ];
   printResult({ file, ...counts, notImported: notes, differences: changes, errors }, lines.join("\n"), input);
-  if (errors.length > 0) process.exitCode = input.isReleasedForm ? EXIT_CODES.failed : EXIT_CODES.refused;
+  if (errors.length > 0) process.exitCode = input.problemsExitCode ?? EXIT_CODES.refused;
 }
 
 async function readSource({

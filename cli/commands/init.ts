@@ -17,10 +17,10 @@ import { inspectProjectFolder, mayContainCode } from "../init/existingProject.ts
 import { type GitOpsPlan, planGitOps } from "../init/gitOps.ts";
 import { type CreateFile, createAllOrNothing } from "../init/newFiles.ts";
 import { describeWorkflowsWithoutStack, describeWrittenWorkflows, writeWorkflows } from "../init/writeWorkflows.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { InitBehavior } from "../parser/behavior.ts";
 import { type OutputFlags, printResult } from "./output.ts";
 
-interface InitInput extends CommandInput, OutputFlags {
+interface InitInput extends InitBehavior, OutputFlags {
   readonly stack: string;
   readonly preset: string;
   readonly environment?: Environment;
@@ -200,7 +200,7 @@ export function runInit(input: InitInput): void {
   const { stack, preset } = input;
   const isCheckout = realpathSync(process.cwd()) === realpathSync(PACKAGE_ROOT);
   // Only a new project gets workflows by default, so that workflows which the user has deleted do not come back.
-  const wantsWorkflows = input.workflows ?? (!input.isReleasedForm && !existsSync("Pulumi.yaml"));
+  const wantsWorkflows = input.workflows ?? (!input.workflowsOnlyOnRequest && !existsSync("Pulumi.yaml"));
   const environment = environmentOf(input);
   const brokers = countStarterBrokers(preset, environment);
   const existing = isCheckout ? undefined : inspectProjectFolder(process.cwd());

@@ -5,7 +5,7 @@ import { requireStackFile } from "../../deploy/engine/engine.ts";
 import { describeStateBackend } from "../../deploy/stateBackend.ts";
 import { UsageError } from "../../deploy/usageError.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { ConfirmationBehavior, TargetBehavior } from "../parser/behavior.ts";
 import { resolveStateFolder } from "../start/local.ts";
 import { formatStartResult, startResultToJson, startWithProgress } from "../start/startReport.ts";
 import type { StartRequest } from "../start/startStack.ts";
@@ -13,7 +13,7 @@ import { assertDataLossAllowed } from "./engine/up.ts";
 import { type OutputFlags, printResult, printStderr } from "./output.ts";
 import { describeContext, printTargetLine } from "./target/targetLine.ts";
 
-interface StartInput extends CommandInput, OutputFlags {
+interface StartInput extends ConfirmationBehavior, TargetBehavior, OutputFlags {
   readonly stack: string;
   readonly kubeconfig?: string;
   readonly context?: string;
@@ -23,10 +23,10 @@ interface StartInput extends CommandInput, OutputFlags {
 }
 
 /** Returns the cluster that the options select, or undefined for the local cluster. */
-function selectAccess({ kubeconfig, context, isReleasedForm }: StartInput): KubeconfigSource | undefined {
+function selectAccess({ kubeconfig, context, contextWithoutKubeconfig }: StartInput): KubeconfigSource | undefined {
   if (kubeconfig !== undefined) return { kubeconfig: resolve(kubeconfig), ...(context ? { context } : {}) };
   if (context === undefined) return undefined;
-  if (isReleasedForm) {
+  if (contextWithoutKubeconfig === "warn") {
     printStderr("warning: --context has no effect without --kubeconfig, so start uses the local cluster.");
     return undefined;
   }

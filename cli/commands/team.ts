@@ -15,7 +15,7 @@ import { readTextFile, type TextFile } from "../../stacks/settings/files/textFil
 import { withParseSummary } from "../../stacks/settings/rules/index.ts";
 import { createTeamFileReader } from "../../stacks/settings/teams/files.ts";
 import { buildTeamRules, resolveIgnoringTeamErrors } from "../../stacks/settings/teams/rules.ts";
-import type { CommandInput } from "../parser/definition.ts";
+import type { ExitCodeBehavior } from "../parser/behavior.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { type OutputFlags, printResult, printStdout } from "./output.ts";
 import { formatProblemsFor } from "./problems.ts";
@@ -25,7 +25,7 @@ import { extractTeamRequestTexts, type TeamRequestText } from "./teamTexts.ts";
 /** Matches the path of a problem in a team's file, such as `teams/shop.yaml:2 topics["shop.orders"]`. */
 const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/;
 
-interface TeamCheckInput extends CommandInput, OutputFlags {
+interface TeamCheckInput extends ExitCodeBehavior, OutputFlags {
   readonly file: string;
   readonly rules?: string;
 }
@@ -41,7 +41,7 @@ export function runTeamCheck(input: TeamCheckInput): void {
   const scope = rules === undefined ? " Its names and limits were not checked, because that needs --rules." : "";
   const lines = [formatProblemsFor(process.stdout, found), isRefused ? "" : `${file} is valid.${scope}`];
   printResult(found, lines.filter((line) => line !== "").join("\n\n"), input);
-  if (isRefused) process.exitCode = input.isReleasedForm ? EXIT_CODES.failed : EXIT_CODES.refused;
+  if (isRefused) process.exitCode = input.problemsExitCode ?? EXIT_CODES.refused;
 }
 
 export function runTeamRules({ stack, team }: { readonly stack: string; readonly team: string }): void {

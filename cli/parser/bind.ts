@@ -5,7 +5,8 @@
 import { type Argument, InvalidArgumentError } from "commander";
 import { UsageError } from "../../deploy/usageError.ts";
 import { type CommandDefinition, hasStackOperand, type StackArgument } from "./definition.ts";
-import { isReleasedForm, type ScannedCommandLine } from "./scan.ts";
+import { type SyntaxAllowances, translateForm } from "./releasedForms.ts";
+import type { ScannedCommandLine } from "./scan.ts";
 import { listStackNames } from "./stackNames.ts";
 
 /** Runs a parser, and rewords its error in the same way as commander does for options. */
@@ -40,15 +41,14 @@ function bindStack(
   operand: string | undefined,
   option: string | undefined,
   scanned: ScannedCommandLine,
+  allows: SyntaxAllowances,
 ): unknown {
-  const isReleased = isReleasedForm(scanned);
   const alternative = ["--stack", ...(stack.alternatives ?? [])].find((name) => scanned.options.has(name));
-  // The released `config check` accepted both, and used the operand.
-  if (operand !== undefined && alternative !== undefined && !(isReleased && scanned.path[0] === "config"))
+  if (operand !== undefined && alternative !== undefined && !allows.stackGivenTwice)
     throw new UsageError(`found the stack '${operand}' and also ${alternative}. Use only one of them.`);
   const name = operand ?? option ?? stack.default;
   if (name !== undefined) return parseValue("stack", name, stack.parse ?? String);
-  const hasDefaultNamespace = isReleased && stack.alternatives?.includes("--namespace") === true;
+  const hasDefaultNamespace = allows.missingNamespace && stack.alternatives?.includes("--namespace") === true;
   if (alternative === undefined && !hasDefaultNamespace) throw missingStackError(stack);
   return undefined;
 }
@@ -65,16 +65,17 @@ export function bindInput(
   options: { readonly stack?: string },
 ): object {
   const { stack, arguments: declared = [] } = definition;
+  const { allows, behavior } = translateForm(scanned);
   const stackOperand = hasStackOperand(definition, scanned) ? operands[0] : undefined;
   const rest = operands.slice(stackOperand === undefined ? 0 : 1);
   const excess = declared.some(({ variadic }) => variadic) ? undefined : rest[declared.length];
   if (excess !== undefined) throw new UsageError(`too many arguments: '${excess}' was not expected.`);
-  // Commander cannot check this, because the released forms without an engine accept both, and ignore --context.
-  if (scanned.options.has("--local") && scanned.options.has("--context") && !isReleasedForm(scanned))
+  // Commander cannot check this, because it depends on the form of the command.
+  if (scanned.options.has("--local") && scanned.options.has("--context") && !allows.localWithContext)
     throw new UsageError("option '--local' cannot be used with option '--context <name>'");
   const entries = [
-    ["stack", stack && bindStack(stack, stackOperand, options.stack, scanned)],
+    ["stack", stack && bindStack(stack, stackOperand, options.stack, scanned, allows)],
     ...declared.map((argument, index) => [argument.name(), bindArgument(argument, rest.slice(index))]),
   ].filter(([, value]) => value !== undefined);
-  return { ...options, ...(Object.fromEntries(entries) as object), isReleasedForm: isReleasedForm(scanned) };
+  return { ...options, ...(Object.fromEntries(entries) as object), ...behavior };
 }

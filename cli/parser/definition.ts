@@ -11,15 +11,6 @@ export interface CommandWords {
   readonly options: ReadonlySet<string>;
 }
 
-/** An action receives the command's arguments and options in one object, together with these fields. */
-export interface CommandInput {
-  /**
-   * Whether the command was typed in a form that an earlier release offered. Such a form keeps its exit codes and its
-   * confirmations, because pipelines depend on them.
-   */
-  readonly isReleasedForm?: boolean;
-}
-
 /** How a command selects its stack. The stack is the first argument, or the value of `--stack`. */
 export interface StackArgument {
   readonly description?: string;
@@ -59,6 +50,7 @@ export interface CommandDefinition extends Described {
   readonly released?: "always" | "withoutStackOperand";
   /** `pass` treats unknown options as arguments. `passWithHelp` also does so for `--help`. */
   readonly unknownOptions?: "pass" | "passWithHelp";
+  /** Loads the action, which receives the arguments, the flags and the options of behavior.ts in one object. */
   readonly load: () => Promise<(input: never) => unknown>;
 }
 

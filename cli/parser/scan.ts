@@ -4,14 +4,7 @@
  */
 import type { Option } from "commander";
 import { ROOT } from "../definitions/index.ts";
-import {
-  type CommandDefinition,
-  type CommandNode,
-  type CommandWords,
-  hasStackOperand,
-  isGroup,
-  isVisible,
-} from "./definition.ts";
+import { type CommandDefinition, type CommandNode, type CommandWords, isGroup } from "./definition.ts";
 import { STACK_OPTION } from "./options.ts";
 
 export interface ScannedCommandLine extends CommandWords {
@@ -69,12 +62,4 @@ export function scanCommandLine(words: readonly string[]): ScannedCommandLine {
     }
   }
   return { path, node, operands, options, values, pendingOption };
-}
-
-/** Returns whether an earlier release offered the command in the form in which it was typed. */
-export function isReleasedForm(scanned: ScannedCommandLine): boolean {
-  const { node } = scanned;
-  if (!isVisible(node)) return true;
-  if (isGroup(node)) return false;
-  return node.released === "always" || (node.released === "withoutStackOperand" && !hasStackOperand(node, scanned));
 }

@@ -28,5 +28,5 @@ export async function runDestroy(input: OperationInput & Pick<ClusterGuardOption
   await confirmDataLoss(stack, `\n${warning}`, input);
   const result = await withLiveProgress(input, (display) => operations.destroy(stack, { ...options, ...display }));
   const closing = formatDestroyClosing({ ...result, seconds: commandSeconds() }, colorsFor(process.stdout));
-  printResult(result, input.isReleasedForm ? formatOperationSummary(result) : closing, input);
+  printResult(result, input.operationReport === "summary" ? formatOperationSummary(result) : closing, input);
 }

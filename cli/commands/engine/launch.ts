@@ -2,10 +2,10 @@
  * Starts `up` and `preview`. Loading their code takes seconds, so the first line is printed and the program's process is
  * started before that. This file must therefore import neither Pulumi nor the settings.
  */
-import type { CommandInput } from "../../parser/definition.ts";
+import type { OutputBehavior } from "../../parser/behavior.ts";
 import { printStderr } from "../output.ts";
 
-interface LaunchInput extends CommandInput {
+interface LaunchInput extends OutputBehavior {
   readonly stack: string;
   readonly release?: string;
 }
@@ -14,8 +14,7 @@ interface LaunchInput extends CommandInput {
 const withEarlyStart =
   <Input extends LaunchInput>(load: () => Promise<(input: Input) => Promise<void>>) =>
   async (input: Input): Promise<void> => {
-    // Scripts may expect the target in the first line of a released form.
-    if (!input.isReleasedForm) printStderr(`Preparing the plan for stack "${input.stack}" …`);
+    if (!input.omitsPreparingLine) printStderr(`Preparing the plan for stack "${input.stack}" …`);
     const { startSpareProgramProcess } = await import("../../../deploy/engine/programProcess.ts");
     // Another release runs its own program.
     const stopSpare = input.release === undefined ? startSpareProgramProcess() : undefined;

@@ -7,13 +7,14 @@ import { openStepDurationCache } from "../../../deploy/engine/stepTimes.ts";
 import { formatDeployPlan } from "../../../deploy/plan/progress.ts";
 import { startProgressDisplay } from "../../../deploy/progress/liveProgress.ts";
 import { wrapLines } from "../../../deploy/progress/wrapLines.ts";
+import type { OutputBehavior } from "../../parser/behavior.ts";
 import type { ConfirmationFlags } from "../confirm.ts";
 import type { OutputFlags } from "../output.ts";
 import type { StackInput } from "../target/cluster.ts";
 import { type EngineTargetFlags, resolveEngineTarget } from "../target/engine.ts";
 import { createStopSignal } from "./stopSignal.ts";
 
-export interface OperationInput extends StackInput, ConfirmationFlags, OutputFlags {
+export interface OperationInput extends StackInput, ConfirmationFlags, OutputFlags, OutputBehavior {
   readonly expectNoChanges?: boolean;
   readonly refresh?: boolean;
   readonly now?: boolean;

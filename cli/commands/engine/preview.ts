@@ -40,7 +40,7 @@ function toCliArgs(
 async function selectClusterForRelease(input: PreviewInput): Promise<string[]> {
   const { stack, local, kubeconfig, context } = input;
   const hasFlags = !local && (kubeconfig ?? context) !== undefined;
-  const target = hasFlags && !input.isReleasedForm ? await resolveEngineTarget(stack, input) : undefined;
+  const target = hasFlags && !input.kubeconfigSelectsState ? await resolveEngineTarget(stack, input) : undefined;
   if (target === undefined || target.usesStartState)
     return toCliArgs({ local, kubeconfig: kubeconfig && resolve(kubeconfig), context });
   Object.assign(process.env, target.engine.env);

@@ -105,7 +105,7 @@ async function previewAndConfirm(
 
 /** Throws if a plan that nobody is asked about deletes records without `--allow-data-loss`. */
 export function assertDataLossAllowed(plan: OperationResult, input: Omit<UpInput, "stack">): void {
-  if (input.allowDataLoss || input.isReleasedForm || !losses(plan).losesData) return;
+  if (input.allowDataLoss || input.allowsUnattendedRecordLoss || !losses(plan).losesData) return;
   throw new DataLossNotAllowedError(formatPlanDataLosses(plan, colorsFor(process.stderr)));
 }
 
@@ -126,14 +126,12 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
     printStderr(wrapProse(colorsFor(process.stderr).warning(`Warning: ${text}`), process.stderr));
   const colors = colorsFor(process.stdout);
   const closing = formatDeployClosing({ ...result, seconds: commandSeconds() }, colors, formatClusterFlags(input));
+  const isSummary = input.operationReport === "summary";
   const lines = [
-    // Scripts may read the outputs from the released form.
-    ...(input.isReleasedForm || input.verbose
-      ? [formatOperationSummary(result), formatStackOutputs(result.outputs)]
-      : []),
+    ...(isSummary || input.verbose ? [formatOperationSummary(result), formatStackOutputs(result.outputs)] : []),
     // Somebody who was asked has just read the losses.
-    ...(input.isReleasedForm || input.yes || input.approved ? formatPlanDataLosses(result, colors) : []),
-    ...(input.isReleasedForm ? [] : [closing]),
+    ...(isSummary || input.yes || input.approved ? formatPlanDataLosses(result, colors) : []),
+    ...(isSummary ? [] : [closing]),
   ];
   printResult(
     { ...losses(result), ...result, warnings: [...result.warnings, ...jobWarnings], waiting: warnings },
@@ -194,7 +192,7 @@ export async function deployStack(input: UpInput, prepared: Operation, onStart?:
 const allowsSingleRun = (input: UpInput): boolean =>
   input.yes === true &&
   input.approved === undefined &&
-  ![input.dryRun, input.expectNoChanges, input.refresh, input.verbose, input.isReleasedForm].some(Boolean);
+  ![input.dryRun, input.expectNoChanges, input.refresh, input.verbose, input.alwaysPreviews].some(Boolean);
 
 /** Deploys a routine change with one run of the engine, and any other change after a preview. */
 async function deployWithoutQuestion(input: UpInput, { options, context }: PreparedOperation): Promise<void> {

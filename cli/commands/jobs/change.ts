@@ -38,19 +38,19 @@ export interface JobChange {
 /** Each release of the agent ends its plan with this advice, in slightly different words. */
 const ADD_YES_ADVICE = /(?:^|; )nothing was changed\. .*--yes.*$/;
 
-/** In the new forms a question follows the plan, so the agent's references to `--yes` would mislead. */
+/** If a question follows the plan, the agent's references to `--yes` would mislead. */
 const withoutYesAdvice: LineEditor = (line) =>
   line.replace(ADD_YES_ADVICE, "").replace(/^before --yes: /, "before you continue: ") || undefined;
 
-/** Shows the plan, asks for confirmation and makes the change. A released form never asks, and needs `--yes`. */
+/** Shows the plan, asks for confirmation and makes the change. */
 export async function runJobChange(change: JobChange, options: JobChangeOptions): Promise<JobOutcome> {
   const { run, shape } = change;
-  const { yes, dryRun, allowDataLoss, isReleasedForm } = options;
+  const { yes, dryRun, allowDataLoss, afterJobPlan } = options;
   const apply = (pinned: readonly string[] = [], edit?: LineEditor): Promise<JobOutcome> =>
     withInterruptionNotice([], () =>
       runAndPrintJob((args, heard) => run([...pinned, AGENT_YES_FLAG, ...args], heard), shape, options, edit),
     );
-  if (isReleasedForm) return yes && !dryRun ? apply() : runAndPrintJob(run, asPlan(shape), options);
+  if (afterJobPlan === "stop") return yes && !dryRun ? apply() : runAndPrintJob(run, asPlan(shape), options);
   // The agent prints its plan before it acts, so a change that needs no question needs only one Job.
   const isConfirmed = yes && (!change.losesRecords || allowDataLoss);
   if (!dryRun && isConfirmed) return apply();
@@ -66,7 +66,7 @@ export async function runJobChange(change: JobChange, options: JobChangeOptions)
     await change.confirm();
   } catch (error) {
     // After a dry run or a "no", the plan is the command's result.
-    return { ...plan, exitCode: await reportCommandFailure(error, false) };
+    return { ...plan, exitCode: await reportCommandFailure(error) };
   }
   // The second Job prints the plan again. Only the lines that have changed since the question are news.
   const shown = new Set(plan.document.lines);

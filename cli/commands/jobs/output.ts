@@ -9,6 +9,7 @@ import {
   toJobResultDocument,
 } from "../../../deploy/cluster/jobResults/document.ts";
 import { completeCommands } from "../../../kafka/values/commandLine.ts";
+import type { ExitCodeBehavior } from "../../parser/behavior.ts";
 import { EXIT_CODES } from "../../parser/exitCodes.ts";
 import { formatClusterFlags } from "../../parser/formatClusterFlags.ts";
 import { describeFailure } from "../failure.ts";
@@ -18,7 +19,7 @@ import type { PlatformFlags } from "../target/cluster.ts";
 /** Runs an agent command in a Job, with further arguments. `heard` receives the growing log. */
 export type JobRunner = (args: readonly string[], heard?: (log: string) => void) => Promise<PodRunResult>;
 
-export interface JobOutputOptions extends PlatformFlags {
+export interface JobOutputOptions extends PlatformFlags, ExitCodeBehavior {
   readonly json?: boolean;
 }
 
@@ -53,12 +54,11 @@ function createJobLogPrinter(options: JobOutputOptions, edit: LineEditor = (line
   };
 }
 
-/** A released form exits with the pod's own code. */
 function toJobOutcome(result: PodRunResult, shape: JobResultShape, options: JobOutputOptions): JobOutcome {
   // Without --json the Job was not asked for a report.
   const document = toJobResultDocument(result, options.json ? shape : { ...shape, needsReport: false });
   if (result.succeeded) return { document, exitCode: EXIT_CODES[document.outcome === "failed" ? "failed" : "done"] };
-  const code = options.isReleasedForm ? result.exitCode : EXIT_CODE_BY_AGENT_CODE.get(result.exitCode);
+  const code = options.usesPodExitCode ? result.exitCode : EXIT_CODE_BY_AGENT_CODE.get(result.exitCode);
   // A pod that was stopped at its deadline has failed, even if its container exited with 0.
   return { document, exitCode: code || EXIT_CODES.failed };
 }

@@ -27,7 +27,7 @@ export async function runRestart(input: RestartInput): Promise<void> {
         () => true,
         // After a dry run or a "no", the plan is the command's result.
         async (error: unknown) => {
-          process.exitCode = await reportCommandFailure(error, false);
+          process.exitCode = await reportCommandFailure(error);
           return false;
         },
       ),

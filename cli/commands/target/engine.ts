@@ -44,19 +44,21 @@ function tryLoadSettings(stack: string): Settings | undefined {
  * Returns whether `--kubeconfig` continues what `start --kubeconfig` began. That command keeps a copy of the stack file
  * in a folder of its own, and also the state unless PULUMI_BACKEND_URL is set.
  */
-function usesStartFolder(stack: string, access: KubeconfigSource, { isReleasedForm }: ClusterFlags): boolean {
+function usesStartFolder(
+  stack: string,
+  access: KubeconfigSource,
+  { kubeconfigSelectsState = false }: ClusterFlags,
+): boolean {
   const folder = resolveStateFolder(access, false);
   if (process.env["PULUMI_BACKEND_URL"])
-    return isReleasedForm === true || existsSync(join(folder, workingCopyName(stack)));
+    return kubeconfigSelectsState || existsSync(join(folder, workingCopyName(stack)));
   if (folderHoldsStack(folder, stack)) return true;
-  // A released form never used the state of `pulumi login` with --kubeconfig. If it did now, a script that cleans up a
-  // test cluster would destroy the state of the real stack with the same name.
   const backend = findStateBackend();
-  if (isReleasedForm && backend !== undefined)
+  if (kubeconfigSelectsState && backend !== undefined)
     printStderr(
       `warning: in this command, --kubeconfig also selects a state on this machine. To use ${describeStateBackend(backend)}, set $KUBECONFIG instead.`,
     );
-  return isReleasedForm === true;
+  return kubeconfigSelectsState;
 }
 
 /** Imports the variables of the stack's ESC environments, and returns whether they set $KUBECONFIG. */
@@ -142,7 +144,7 @@ export async function resolveEngineTarget(
   const access = selectCluster(flags, configured);
   const hasFlags = formatClusterFlags(flags) !== "";
   // If the kubeconfig is fixed, --context is refused, so only the target line can tell the user.
-  if (stored && !hasFlags && !flags.isReleasedForm && !isSetByEsc && !stored.kubeconfig)
+  if (stored && !hasFlags && !flags.allowsContextMismatch && !isSetByEsc && !stored.kubeconfig)
     assertContextIsDeployed(stack, settings?.kubernetes.context, access);
   // Reports a misspelt context before it is announced.
   if (hasFlags) loadKubeconfig(access);

@@ -7,9 +7,9 @@ import {
   loadKubeconfig,
   resolveKubeconfigSource,
 } from "../../../stacks/apiServer/kubeconfig.ts";
-import type { CommandInput } from "../../parser/definition.ts";
+import type { TargetBehavior } from "../../parser/behavior.ts";
 
-export interface ClusterFlags extends CommandInput {
+export interface ClusterFlags extends TargetBehavior {
   readonly kubeconfig?: string;
   readonly context?: string;
   readonly local?: boolean;
@@ -24,7 +24,7 @@ export function selectCluster(flags: ClusterFlags, configured?: Partial<Settings
   if (flags.kubeconfig === undefined) return resolveKubeconfigSource({ ...configured, ...flags });
   const access = resolveKubeconfigSource({ ...flags, kubeconfig: resolve(flags.kubeconfig) });
   const pinned = configured?.context;
-  if (pinned && flags.context === undefined && !flags.isReleasedForm) {
+  if (pinned && flags.context === undefined && !flags.allowsContextMismatch) {
     const kubeconfig = loadKubeconfig(access);
     const current = kubeconfig.getCurrentContext();
     if (current !== pinned && kubeconfig.getContextObject(pinned) !== null)

@@ -15,10 +15,13 @@ import {
 import { loadKubeconfig, resolveKubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { formatAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
+import { formatLossNotices } from "../../../stacks/state/noticeText.ts";
 
 export interface EngineScenario {
   /** What the engine plans for the brokers' StatefulSet. Defaults to `update`. */
   readonly step?: "same" | "update" | "replace";
+  /** The records that the program warns it will delete. */
+  readonly lostData?: readonly string[];
   readonly failure?: "missing" | "noStack" | "locked" | "resource";
   /** Makes `up` run the reconcile Job, which fails if the provider's `error` is given. */
   readonly reconcileJob?: { readonly error?: string };
@@ -99,6 +102,8 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
       if (failure === "locked") throw sdkError(ConcurrentUpdateError);
       const emit = (event: object): void => onEvent?.(event as EngineEvent);
       emit({ resourcePreEvent: { metadata } });
+      for (const message of formatLossNotices({ lostData: scenario.lostData ?? [] }))
+        emit({ diagnosticEvent: { severity: "warning", message } });
       if (expectNoChanges && op !== "same")
         throw new Error("error: no changes were expected but changes were proposed");
       if (failure === "resource" && verb === "up") {

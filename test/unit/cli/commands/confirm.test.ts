@@ -49,8 +49,12 @@ describe("confirmations", () => {
       [{ allowDataLoss: true }, undefined, "NotConfirmedError"],
       [{ yes: true, allowDataLoss: true }, undefined, "confirmed"],
       [{ yes: true, allowDataLoss: true, dryRun: true }, undefined, "DryRunEnd"],
-      [{ yes: true, isReleasedForm: true }, undefined, "confirmed"],
-      [{ isReleasedForm: true }, undefined, "NotConfirmedError"],
+      [{ yes: true, yesConfirmsDataLoss: true }, undefined, "confirmed"],
+      [{ yes: true, yesConfirmsDataLoss: true, dryRun: true }, undefined, "DryRunEnd"],
+      [{ yesConfirmsDataLoss: true }, "y\n", "NotConfirmedError"],
+      [{ yesConfirmsDataLoss: true }, "shop\n", "confirmed"],
+      [{ yes: true, allowsUnattendedRecordLoss: true }, undefined, "DataLossNotAllowedError"],
+      [{ yesConfirmsDataLoss: true }, undefined, "NotConfirmedError"],
     ];
     for (const row of cases)
       it(describeCase(row), async () => {

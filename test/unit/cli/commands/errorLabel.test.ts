@@ -12,7 +12,7 @@ describe("a failed command", () => {
         return true;
       });
       try {
-        await reportCommandFailure(new Error(message), false);
+        await reportCommandFailure(new Error(message));
       } finally {
         write.mock.restore();
       }

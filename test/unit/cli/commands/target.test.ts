@@ -42,7 +42,7 @@ describe("the target of a command", () => {
       /Choose one, for example with --context prod/,
     );
     assert.deepEqual(selectCluster({ kubeconfig }, { context: "elsewhere" }), { kubeconfig });
-    assert.deepEqual(selectCluster({ kubeconfig, isReleasedForm: true }, { context: "prod" }), { kubeconfig });
+    assert.deepEqual(selectCluster({ kubeconfig, allowsContextMismatch: true }, { context: "prod" }), { kubeconfig });
   });
 
   it("has the state backend that the Pulumi CLI would use", () => {
