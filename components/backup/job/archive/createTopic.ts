@@ -14,8 +14,8 @@ import { MAX_MESSAGE_BYTES_CONFIG, NO_TIMESTAMP_LIMIT } from "./limits.ts";
 export const TIMESTAMP_TYPE_CONFIG = "message.timestamp.type";
 /**
  * Retention is unlimited, because any limit would delete the old records as they arrive, and compaction is off so that
- * every record is kept. The topic also accepts the original timestamps, whatever the brokers' defaults are, and the
- * original's largest records.
+ * every record is kept. The topic also accepts the original timestamps, whatever the brokers' defaults are, and
+ * records of any size, because the archive does not store the original's limit.
  */
 const RESTORE_TOPIC_CONFIG = {
   "cleanup.policy": "delete",
@@ -24,7 +24,7 @@ const RESTORE_TOPIC_CONFIG = {
   [TIMESTAMP_TYPE_CONFIG]: "CreateTime",
   "message.timestamp.before.max.ms": NO_TIMESTAMP_LIMIT,
   "message.timestamp.after.max.ms": NO_TIMESTAMP_LIMIT,
-  [MAX_MESSAGE_BYTES_CONFIG]: String(100 * 2 ** 20),
+  [MAX_MESSAGE_BYTES_CONFIG]: String(2 ** 31 - 1),
 };
 
 /**

@@ -44,6 +44,15 @@ describe("a restore of archived records", () => {
     assert.equal(archive.valuesIn("other")?.[0]?.length, 1);
   });
 
+  it("restores a record that is larger than the brokers' default request limit of 100 MiB", async function () {
+    this.timeout(60_000);
+    const bytes = 101 * 2 ** 20;
+    archive.append("x".repeat(bytes));
+    await archive.run();
+    assert.equal((await archive.restore("copy")).report["outcome"], "restored");
+    assert.equal(archive.valuesIn("copy")?.[0]?.[0]?.length, bytes);
+  });
+
   describe("into a declared topic", () => {
     const values = Array.from({ length: 20_000 }, (_, index) => String(index).padEnd(60, "."));
     const cutShort = async () => {
