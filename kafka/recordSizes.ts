@@ -3,14 +3,21 @@
  * large.
  */
 import type { KafkaProperty, PropertyGroup } from "./properties.ts";
+import { parseQuantityBytes } from "./values/units.ts";
 
 type Config = Readonly<Record<string, string>>;
+
+interface TeamView {
+  readonly requests?: true;
+  readonly limits: { readonly recordSize?: string | undefined };
+}
 
 export interface RecordSizeSettingsView {
   readonly kafka: { readonly config: Config };
   readonly topics?:
     | { readonly items: readonly { readonly name: string; readonly state: string; readonly config: Config }[] }
     | undefined;
+  readonly teams?: { readonly items: Readonly<Record<string, TeamView>> } | undefined;
 }
 
 export const MAX_REQUEST_BYTES_KEY = "socket.request.max.bytes";
@@ -32,13 +39,14 @@ const REQUEST_OVERHEAD_BYTES = 2 ** 20;
  */
 const MAX_SAFE_REQUEST_BYTES = 0x16_03_00_00 - 1;
 
-/** A record size limit that the stack configures. `topic` is absent for the brokers' limit. */
+/** A record size limit that the stack configures. The brokers' limit has neither `topic` nor `team`. */
 export interface RecordSizeLimit {
   readonly topic?: string;
+  readonly team?: string;
   readonly bytes: number;
 }
 
-export function listRecordSizeLimits({ kafka, topics }: RecordSizeSettingsView): RecordSizeLimit[] {
+export function listRecordSizeLimits({ kafka, topics, teams }: RecordSizeSettingsView): RecordSizeLimit[] {
   const brokers = kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
   const present = (topics?.items ?? []).filter(({ state }) => state === "present");
   return [
@@ -46,6 +54,11 @@ export function listRecordSizeLimits({ kafka, topics }: RecordSizeSettingsView):
     ...present.flatMap(({ name, config }) => {
       const topicLimit = config[MAX_MESSAGE_BYTES_KEYS.topic];
       return topicLimit === undefined ? [] : [{ topic: name, bytes: Number(topicLimit) }];
+    }),
+    // A deployment does not know the topics that a team requests by ConfigMap, so the team's limit stands for them.
+    ...Object.entries(teams?.items ?? {}).flatMap(([team, { requests, limits }]) => {
+      const bytes = requests ? parseQuantityBytes(limits.recordSize ?? "") : undefined;
+      return bytes === undefined ? [] : [{ team, bytes }];
     }),
   ];
 }

@@ -92,7 +92,7 @@ function diskGuardObjects(context: BalanceContext, after: readonly string[]): Pl
       free: diskGuard?.free ?? null,
       ...guardedClaimsInput(stack),
       pacing: computeThrottlePacing(
-        { kafka: { config: stack.kafka.config ?? {} }, topics: stack.topics },
+        { kafka: { config: stack.kafka.config ?? {} }, topics: stack.topics, teams: stack.teams },
         diskGuard?.producersPerClientId,
       ),
       throttle: throttleBytesPerSecond(rebalance),

@@ -1,6 +1,7 @@
 /** The settings that the balance component reads, and the names of its objects. */
 
 import { type BrokerSetsView, listBrokerSets } from "../../kafka/brokers/pools.ts";
+import type { RecordSizeSettingsView } from "../../kafka/recordSizes.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
 import type { RebalanceSettings } from "../shared/jobs/rebalance.ts";
 import type { ResourceSettings } from "../shared/pod.ts";
@@ -9,6 +10,7 @@ export type BalanceSettingsView = BaseSettings & {
   readonly namespace: { readonly quota: object | null };
   readonly names: { readonly preflightJob: string; readonly settleJob: string };
   readonly agent: { readonly sidecarResources: ResourceSettings };
+  readonly teams?: RecordSizeSettingsView["teams"];
   readonly kafka: {
     readonly storage: { readonly data: string; readonly max: string | null };
     readonly pools?: BrokerSetsView["kafka"]["pools"];

@@ -6,6 +6,7 @@ import {
   countSchema,
   durationSchema,
   namespaceNamesSchema,
+  quantitySchema,
   retentionBytesSchema,
   retentionSchema,
 } from "../shared/settings/values.ts";
@@ -35,6 +36,10 @@ const limits = z.strictObject({
   retention: retentionSchema
     .optional()
     .meta({ description: "Longest retention that a topic of the team may have. Default: no limit" }),
+  recordSize: quantitySchema.optional().meta({
+    description:
+      "Highest `max.message.bytes` that a topic of the team may set, for example `10Mi`. If the team has `requests: true`, the platform's components are sized for such records. Default: no limit",
+  }),
   producerRate: byteRateSchema.optional().meta({
     description: "Bytes per second that each of the team's users may write to each broker. Default: no limit",
   }),

@@ -62,6 +62,7 @@ export interface ServerPropertiesInput extends QuorumSettingsView, SecuritySetti
   };
   /** The declared topics, if any. */
   readonly topics?: RecordSizeSettingsView["topics"];
+  readonly teams?: RecordSizeSettingsView["teams"];
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   listRecordSizeLimits,
   MAX_MESSAGE_BYTES_KEYS,
   MAX_REQUEST_BYTES_KEY,
+  type RecordSizeLimit,
   requestBytesForRecord,
 } from "../../../kafka/recordSizes.ts";
 import { LOG_CLEANER_BUFFER } from "../../../kafka/sizing.ts";
@@ -24,6 +25,12 @@ interface Conflict {
   readonly keys: readonly string[];
   readonly wrong: boolean;
   readonly expected: string;
+}
+
+function recordSizeLimitPath({ topic, team }: Omit<RecordSizeLimit, "bytes">): string {
+  if (team !== undefined) return formatSettingPath(["teams", "items", team, "limits", "recordSize"]);
+  if (topic !== undefined) return formatSettingPath(["topics", "items", topic, "config", MAX_MESSAGE_BYTES_KEYS.topic]);
+  return formatSettingPath(["kafka", "config", MAX_MESSAGE_BYTES_KEYS.brokers]);
 }
 
 function brokerConflicts(settings: Settings): Conflict[] {
@@ -138,11 +145,8 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
       const request = formatSettingPath(["kafka", "config", MAX_REQUEST_BYTES_KEY]);
       return listRecordSizeLimits(settings)
         .filter(({ bytes }) => bytes > limit)
-        .map(({ topic, bytes }) => ({
-          path:
-            topic === undefined
-              ? formatSettingPath(["kafka", "config", MAX_MESSAGE_BYTES_KEYS.brokers])
-              : formatSettingPath(["topics", "items", topic, "config", MAX_MESSAGE_BYTES_KEYS.topic]),
+        .map(({ bytes, ...owner }) => ({
+          path: recordSizeLimitPath(owner),
           found: String(bytes),
           expected: `at most ${limit} (${MAX_REQUEST_BYTES_KEY})`,
           remedy: `lower it, or set ${request}=${requestBytesForRecord(bytes)}`,

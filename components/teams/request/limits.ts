@@ -2,6 +2,7 @@
  * Checks a team's topics against its limits. Only growth is refused, so that lowering a limit does not block the next
  * change of a team that was within the old limit.
  */
+import { MAX_MESSAGE_BYTES_KEYS } from "../../../kafka/recordSizes.ts";
 import { isTieredTopic, parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { formatBytes, formatDuration, parseQuantityBytes } from "../../../kafka/values/units.ts";
@@ -109,6 +110,7 @@ export function teamLimitProblems(
     ...local,
     ...remote.filter((problem) => !reported.has(idOf(problem))),
     ...(team.limits.tiered === false ? forbiddenTieringProblems(team, topics, applied, defaults) : []),
+    ...recordSizeProblems(team, topics, applied, defaults),
   ];
 }
 
@@ -140,6 +142,30 @@ function forbiddenTieringProblems(
     }),
     severity: existing.has(name) ? "warning" : "error",
   }));
+}
+
+/** A topic that already accepts such records gets only a warning, because its producers may depend on that. */
+function recordSizeProblems(
+  team: Team,
+  topics: readonly TopicLimitFields[],
+  applied: readonly TopicLimitFields[],
+  defaults: TeamLimitDefaults,
+): RequestProblem[] {
+  const max = parseQuantityBytes(team.limits.recordSize ?? "");
+  if (max === undefined) return [];
+  const key = MAX_MESSAGE_BYTES_KEYS.topic;
+  const sizeOf = ({ state, config }: TopicLimitFields): number => (state === "absent" ? 0 : Number(config[key] ?? 0));
+  const before = new Map(applied.map((topic) => [topic.name, sizeOf(topic)]));
+  return topics
+    .filter((topic) => sizeOf(topic) > max)
+    .map((topic) => ({
+      ...requestProblem("team-over-limit", ["topics", topic.name, "config", key], {
+        found: String(sizeOf(topic)),
+        expected: `at most ${max}`,
+        remedy: `set ${max}, or ${askOwner(defaults)} to raise limits.recordSize`,
+      }),
+      severity: sizeOf(topic) > (before.get(topic.name) ?? 0) ? "error" : "warning",
+    }));
 }
 
 function capacityProblems(

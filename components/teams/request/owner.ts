@@ -18,6 +18,8 @@ export interface TeamLimits {
   readonly remoteStorage?: string | undefined;
   /** The longest retention of a topic in milliseconds, or -1 for no limit. */
   readonly retention?: number | undefined;
+  /** The highest `max.message.bytes` of a topic, such as `10Mi`. */
+  readonly recordSize?: string | undefined;
   /** The rate in bytes per second for each login and broker, such as `10Mi`. */
   readonly producerRate?: string | undefined;
   readonly consumerRate?: string | undefined;
