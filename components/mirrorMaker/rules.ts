@@ -1,6 +1,5 @@
 /** Rules that validate replication to and from other clusters. */
 
-import { DEFAULT_MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES_KEYS } from "../../kafka/recordSizes.ts";
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatRedacted } from "../../kafka/values/redaction.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
@@ -244,31 +243,6 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
   },
   ...MIRROR_DATA_LOSS_RULES,
   ...SHARED_HOST_RULES,
-  {
-    id: "mirror-record-limit",
-    severity: ALWAYS_WARNING,
-    overridable: true,
-    summary:
-      "If the brokers allow records above 1 MiB, you should also set that limit on each replicated topic, because MirrorMaker copies topic configs but not broker configs.",
-    check: (stack) => {
-      const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
-      const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
-      if (!stack.mirrorMaker.enabled || limit === undefined || Number(limit) <= DEFAULT_MAX_MESSAGE_BYTES) return [];
-      const topics = new Set(
-        listNonAbsentMirrors(stack).flatMap(([, cluster]) =>
-          isMirrorTarget(cluster)
-            ? intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true)
-            : [],
-        ),
-      );
-      const topic = stack.topics.items.find(
-        ({ name, config }) => topics.has(name) && config[MAX_MESSAGE_BYTES_KEYS.topic] === undefined,
-      );
-      if (topic === undefined) return [];
-      const remedy = `set topics.items["${topic.name}"].config["${MAX_MESSAGE_BYTES_KEYS.topic}"]=${limit}, and do the same for other topics with large records`;
-      return [{ path, found: limit, expected: "the same limit on each replicated topic", remedy }];
-    },
-  },
   {
     id: "mirror-config-unknown",
     severity: ALWAYS_ERROR,

@@ -247,19 +247,6 @@ const RULES: CasesByRule = {
       says: 'topics.items["clicks"].retention=1d',
     },
   ],
-  "mirror-record-limit": [
-    {
-      what: "large records that the topics in the other cluster would reject",
-      bad: { ...copy(), kafka: { config: { "message.max.bytes": 8388608 } }, topics: { items: { scans: {} } } },
-      good: {
-        ...copy(),
-        kafka: { config: { "message.max.bytes": 8388608 } },
-        topics: { items: { scans: { config: { "max.message.bytes": 8388608 } } } },
-      },
-      at: 'kafka.config["message.max.bytes"]',
-      says: 'topics.items["scans"].config["max.message.bytes"]=8388608',
-    },
-  ],
   "mirror-config-unknown": [
     {
       what: "a config for a feature that is always enabled",

@@ -15,7 +15,7 @@ import { createNameIndex, type NameIndex } from "../../../kafka/values/nameIndex
 const DAY_MS = 24 * 60 * 60 * 1000;
 
 /** Rules that earlier releases had. Stack files may still override them. */
-const REMOVED_RULES: readonly string[] = ["recreate-kept"];
+const REMOVED_RULES: readonly string[] = ["mirror-record-limit", "recreate-kept"];
 
 type Override = ParsedSettings["allowUnsafe"][number];
 

@@ -113,11 +113,11 @@ describe("the page on broker configuration", function () {
     assert.equal(restartedRoles(TOPIC_LIMIT), "nothing");
   });
 
-  it("sets the brokers' limit without a restart, which is not enough for a replicated topic", () => {
+  it("sets the brokers' limit without a restart, as a cluster-wide default that MirrorMaker copies", () => {
     assert.equal(clusterWideBrokerConfig(settingsOf(BROKER_LIMIT))["message.max.bytes"], String(10 * MIB));
     assert.equal(restartedRoles(BROKER_LIMIT), "nothing");
-    const rules = violatedRules(BROKER_LIMIT, { ...BASE, ...MIRROR, "topics.items.documents": {} });
-    assert.ok(rules.includes("mirror-record-limit"), rules.join());
+    const mirrored = { ...BASE, ...MIRROR, "topics.items.documents": {} };
+    assert.deepEqual(violatedRules(BROKER_LIMIT, mirrored), violatedRules({}, mirrored));
   });
 
   it("increases MirrorMaker's buffer together with its request size", async () => {
