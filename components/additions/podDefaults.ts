@@ -82,7 +82,10 @@ function withOpenWorkingDirs(spec: PodSpec, { kafka }: PodDefaultsSettingsView, 
   };
 }
 
-/** Istio's ambient mode tunnels all connections through port 15008, which the network policies do not allow. */
+/**
+ * Istio's ambient mode tunnels all connections through port 15008, which the network policies do not allow. The label does
+ * not follow `security.networkPolicies`, because switching that setting would then restart the pods.
+ */
 const AMBIENT_OPT_OUT = { "istio.io/dataplane-mode": "none" };
 
 const LINKERD_BY_ISTIO_ANNOTATION: Readonly<Record<string, readonly string[]>> = {
