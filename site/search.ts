@@ -15,6 +15,8 @@ const processTerm = (word: string): string | null => {
     ["enlarge", "expand"],
     ["resize", "expand"],
     ["bigger", "larger"],
+    ["argocd", "argo"],
+    ["k8s", "kubernetes"],
   ]);
   return (synonyms.get(term) ?? term)
     .replace(/(?<=...)ies$/, "y")
