@@ -80,7 +80,8 @@ export const toLiteralPattern = (name: string): string =>
  */
 export function matchesWholeName(pattern: string, name: string): boolean {
   try {
-    return new RegExp(`^(?:${pattern})$`).test(name);
+    // The pattern is parsed alone first, because the group around it would balance the parentheses of `a)|(b`.
+    return new RegExp(`^(?:${new RegExp(pattern).source})$`).test(name);
   } catch {
     return false;
   }

@@ -97,6 +97,10 @@ describe("a list of patterns", () => {
     );
   });
 
+  it("matches nothing with a pattern whose parentheses are not balanced", () => {
+    assert.equal(matchesWholeName("a)|(b", "ax"), false);
+  });
+
   it("expands a glob to the same names as a regular expression", () => {
     fc.assert(
       fc.property(text("a", "b", "*"), name, (glob, topic) => {
