@@ -5,6 +5,6 @@ module.exports = {
   "forbid-only": true,
   // Other systems skip the tests that need Linux: see test/support/linuxOnly.ts.
   "forbid-pending": process.platform === "linux",
-  require: ["./test/support/offline.ts"],
+  require: ["./test/support/offline.ts", "./test/support/generators/fixedSeed.ts"],
   reporter: "./test/support/reporting/reporter.ts",
 };

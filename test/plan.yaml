@@ -18,6 +18,8 @@ engine/released:
 engine/jars:
   class: always
   last: {passed: 3, seconds: 11, date: 2027-01-01, commit: "4e70aa57"}
+engine/site:
+  class: always
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]

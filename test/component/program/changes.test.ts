@@ -120,8 +120,8 @@ function mayGo({ name, ...one }: RecordedResource, before: Settings, after: Sett
   }
 }
 
-/** Returns a random seed. Failures print the seed, so that the same changes can be generated again. */
-const newSeed = (): number => Math.floor(Math.random() * 2 ** 31);
+/** Returns CI's seed or a random one. Failures print the seed, so that the same changes can be generated again. */
+const newSeed = (): number => fc.readConfigureGlobal().seed ?? Math.floor(Math.random() * 2 ** 31);
 
 describe("changes of settings", function () {
   this.timeout(240_000);
