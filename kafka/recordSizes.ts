@@ -9,7 +9,8 @@ type Config = Readonly<Record<string, string>>;
 
 interface TeamView {
   readonly requests?: true;
-  readonly limits: { readonly recordSize?: string | undefined };
+  /** Without `object`, TypeScript would reject the limits of released programs, which share no property with this type. */
+  readonly limits: object & { readonly recordSize?: string | undefined };
 }
 
 export interface RecordSizeSettingsView {
