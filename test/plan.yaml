@@ -180,11 +180,11 @@ endurance/additionalListeners:
 endurance/additions:
   class: rotation
   folders: [components/additions]
-  last: {passed: 6, seconds: 133, date: 2026-12-29, commit: "e0422859"}
+  last: {passed: 6, seconds: 74, date: 2027-01-02, commit: "4f81d84f"}
 endurance/affected:
   class: rotation
   folders: [deploy/affected]
-  last: {passed: 11, seconds: 37, date: 2026-12-29, commit: "36f88d6c"}
+  last: {passed: 11, seconds: 17, date: 2027-01-02, commit: "7d148944"}
 endurance/alerts:
   class: release
   last: {passed: 7, seconds: 1339, date: 2026-12-30, commit: "61bd6848"}
@@ -195,11 +195,11 @@ endurance/anonymousListener:
 endurance/archive:
   class: rotation
   folders: [components/backup/job/archive, cli/backup]
-  last: {passed: 2, seconds: 223, date: 2026-12-29, commit: "36f88d6c"}
+  last: {passed: 2, seconds: 83, date: 2027-01-02, commit: "4f81d84f"}
 endurance/assignedUser:
   class: rotation
   folders: [components/shared/pod.ts]
-  last: {passed: 2, seconds: 167, date: 2026-12-29, commit: "b3a61222"}
+  last: {passed: 2, seconds: 80, date: 2027-01-02, commit: "4f81d84f"}
 endurance/authority:
   class: rotation
   folders: [components/certificates]
@@ -259,7 +259,7 @@ endurance/connectToS3:
 endurance/connectorRestarts:
   class: rotation
   folders: [components/connect/job]
-  last: {passed: 5, seconds: 229, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 6, seconds: 205, date: 2027-01-02, commit: "4f81d84f"}
 endurance/cutOff:
   class: rotation
   folders: [components/brokers/job]
@@ -283,7 +283,7 @@ endurance/diskGuard:
 endurance/diskGuardHungBroker:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
-  last: {passed: 2, seconds: 67, date: 2026-12-29, commit: "b3a61222"}
+  last: {passed: 2, seconds: 49, date: 2027-01-02, commit: "4f81d84f"}
 endurance/diskGuardRelease:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -318,7 +318,7 @@ endurance/fullDisk:
 endurance/fullShutdown:
   class: rotation
   folders: [components/brokers/job]
-  last: {passed: 2, seconds: 161, date: 2026-12-29, commit: "6544de7f"}
+  last: {passed: 2, seconds: 83, date: 2027-01-02, commit: "4f81d84f"}
 endurance/gateway:
   class: rotation
   folders: [components/externalAccess]
@@ -348,7 +348,7 @@ endurance/jsonLogs:
 endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
-  last: {passed: 8, seconds: 203, date: 2026-12-30, commit: "72040c5c"}
+  last: {passed: 8, seconds: 149, date: 2027-01-02, commit: "4f81d84f"}
 endurance/killedDrain:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine, components/rollout/job/preflight]
@@ -379,7 +379,7 @@ endurance/lockedOut:
 endurance/logLevels:
   class: rotation
   folders: [kafka/logLevels.ts, components/brokers/job]
-  last: {passed: 5, seconds: 183, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 5, seconds: 151, date: 2027-01-02, commit: "4f81d84f"}
 endurance/lateTopics:
   class: rotation
   folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign, kafka/admin]
@@ -406,7 +406,7 @@ endurance/migration:
 endurance/mirrorMaker:
   class: rotation
   folders: [components/mirrorMaker]
-  last: {passed: 4, seconds: 254, date: 2026-12-29, commit: "8bd0b09f"}
+  last: {passed: 4, seconds: 135, date: 2027-01-02, commit: "4f81d84f"}
 endurance/monitoring:
   class: rotation
   folders: [components/monitoring, components/brokers/metricsObjects.ts]
@@ -644,7 +644,7 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, cli/render]
-  last: {passed: 5, seconds: 105, date: 2027-01-02, commit: "8a70b6c8"}
+  last: {passed: 5, seconds: 101, date: 2027-01-02, commit: "4f81d84f"}
 engine/podSecurity:
   class: rotation
   folders: [components]
