@@ -176,7 +176,7 @@ cluster/zookeeper/:
 endurance/additionalListeners:
   class: rotation
   folders: [components/externalAccess, kafka/additionalListeners.ts, kafka/listeners.ts]
-  last: {passed: 4, seconds: 396, date: 2026-12-29, commit: "3884c05c"}
+  last: {passed: 4, seconds: 179, date: 2027-01-02, commit: "ee350b3e"}
 endurance/additions:
   class: rotation
   folders: [components/additions]
@@ -227,7 +227,7 @@ endurance/certificateUsers:
 endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, cli/disasterRecovery]
-  last: {passed: 3, seconds: 356, date: 2026-12-29, commit: "e0422859"}
+  last: {passed: 3, seconds: 161, date: 2027-01-02, commit: "ee350b3e"}
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -255,7 +255,7 @@ endurance/connectAuthentication:
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
-  last: {passed: 1, seconds: 280, date: 2026-12-29, commit: "772aa8f5"}
+  last: {passed: 1, seconds: 138, date: 2027-01-02, commit: "ee350b3e"}
 endurance/connectorRestarts:
   class: rotation
   folders: [components/connect/job]
@@ -314,7 +314,7 @@ endurance/firstUp:
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 288, date: 2026-12-29, commit: "c30f7998"}
+  last: {passed: 2, seconds: 152, date: 2027-01-02, commit: "ee350b3e"}
 endurance/fullShutdown:
   class: rotation
   folders: [components/brokers/job]
@@ -336,7 +336,7 @@ endurance/hosts:
   last: {passed: 10, seconds: 980, date: 2027-01-01, commit: acd08f9b}
 endurance/installedPackage:
   class: release
-  last: {passed: 2, seconds: 390, date: 2027-01-02, commit: "8a70b6c8"}
+  last: {passed: 2, seconds: 375, date: 2027-01-02, commit: "ee350b3e"}
 endurance/jsonLogLayouts:
   class: rotation
   folders: [components/shared/logs]
@@ -391,7 +391,7 @@ endurance/lostMajority:
 endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
-  last: {passed: 1, seconds: 266, date: 2026-12-29, commit: "07a916bd"}
+  last: {passed: 1, seconds: 184, date: 2027-01-02, commit: "4f81d84f"}
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
@@ -410,7 +410,7 @@ endurance/mirrorMaker:
 endurance/monitoring:
   class: rotation
   folders: [components/monitoring, components/brokers/metricsObjects.ts]
-  last: {passed: 6, seconds: 272, date: 2026-12-29, commit: "76b26c35"}
+  last: {passed: 6, seconds: 142, date: 2027-01-02, commit: "ee350b3e"}
 endurance/networkChecks:
   class: rotation
   folders: [components/networkPolicies, components/verify]
@@ -485,7 +485,7 @@ endurance/releasedBrokers:
 endurance/releasedCommands:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands]
-  last: {passed: 10, seconds: 250, date: 2027-01-01, commit: ff398459}
+  last: {passed: 10, seconds: 187, date: 2027-01-02, commit: "ee350b3e"}
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
