@@ -57,7 +57,7 @@ async function renderWithRelease(commit: string): Promise<RenderedManifest[]> {
   const load = <T>(file: string) => import(pathToFileURL(join(release.folder, file)).href) as Promise<T>;
   try {
     const loader = await load<{ loadSettings: typeof loadSettings }>("stacks/settings/load.ts");
-    const renderer = await load<{ renderStackManifests: typeof renderStackManifests }>("cli/render/objects.ts");
+    const renderer = await load<{ renderStackManifests: typeof renderStackManifests }>("deploy/render/objects.ts");
     return await renderer.renderStackManifests(loader.loadSettings(SETTINGS, { today: TODAY }).settings, CLUSTER_ID);
   } finally {
     release.remove();
