@@ -510,6 +510,9 @@ endurance/renderedRollout:
   class: rotation
   folders: [cli/render]
   last: {passed: 5, seconds: 335, date: 2026-12-31, commit: 1a194681}
+endurance/renderedSecrets:
+  class: rotation
+  folders: [cli/render, docs/gitops.md]
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
