@@ -8,18 +8,19 @@
 
 cluster/underLoad:
   class: always
-  last: {passed: 4, seconds: 335, date: 2027-01-02, commit: "8a70b6c8"}
+  last: {passed: 4, seconds: 323, date: 2027-01-02, commit: ee350b3e}
 engine/lifecycle:
   class: always
-  last: {passed: 19, seconds: 419, date: 2027-01-02, commit: "166bccd8"}
+  last: {passed: 19, seconds: 392, date: 2027-01-02, commit: ee350b3e}
 engine/released:
   class: always
-  last: {passed: 2, seconds: 105, date: 2027-01-02, commit: "b025db6f"}
+  last: {passed: 2, seconds: 103, date: 2027-01-02, commit: ee350b3e}
 engine/jars:
   class: always
-  last: {passed: 3, seconds: 11, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 3, seconds: 10, date: 2027-01-02, commit: ee350b3e}
 engine/site:
   class: always
+  last: {passed: 3, seconds: 17, date: 2027-01-02, commit: ee350b3e}
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]
@@ -513,6 +514,7 @@ endurance/renderedRollout:
 endurance/renderedSecrets:
   class: rotation
   folders: [cli/render, docs/gitops.md]
+  last: {passed: 2, seconds: 49, date: 2027-01-02, commit: "42c3729f"}
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
@@ -591,7 +593,7 @@ endurance/wayBack:
 endurance/wholePlatform:
   class: rotation
   folders: [components/connect, components/schemaRegistry, components/clients]
-  last: {passed: 8, seconds: 536, date: 2026-12-29, commit: "e53702af"}
+  last: {passed: 8, seconds: 210, date: 2027-01-02, commit: "42c3729f"}
 engine/accounts:
   class: rotation
   folders: [components]
