@@ -376,7 +376,7 @@ endurance/llmAnalyticsHub:
 endurance/lockedOut:
   class: rotation
   folders: [components/users]
-  last: {passed: 2, seconds: 686, date: 2026-12-29, commit: "198c9a87"}
+  last: {passed: 2, seconds: 276, date: 2027-01-02, commit: "42c3729f"}
 endurance/logLevels:
   class: rotation
   folders: [kafka/logLevels.ts, components/brokers/job]
@@ -542,7 +542,7 @@ endurance/revokedIdentities:
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
-  last: {passed: 13, seconds: 872, date: 2026-12-29, commit: "2d830380"}
+  last: {passed: 13, seconds: 393, date: 2027-01-02, commit: "92b7241d"}
 endurance/safeStops:
   class: rotation
   folders: [components/brokers/job, components/rollout]

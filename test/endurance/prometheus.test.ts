@@ -21,6 +21,7 @@ const ELSEWHERE: readonly (readonly [RegExp, string])[] = [
   [/_remotecopylagbytes$/, "brokers with tiered storage"],
   [/^certmanager_/, "cert-manager"],
   [/^kafka_certificate_/, "the exporter, of brokers with TLS"],
+  [/^kafka_listener_secret_unusable$/, "the exporter, while a listener cannot use its Secret"],
   [/^kafka_team_/, "the exporter, of a stack with teams"],
   [/^kafka_last_proven_restore_/, "the exporter, of a stack with restore drills"],
   [
