@@ -463,11 +463,11 @@ endurance/poolZones:
 endurance/presets:
   class: rotation
   folders: [stacks/presets]
-  last: {passed: 9, seconds: 898, date: 2026-12-29, commit: "e53702af"}
+  last: {passed: 9, seconds: 469, date: 2027-01-02, commit: "92b7241d"}
 endurance/prometheus:
   class: rotation
   folders: [components/monitoring]
-  last: {passed: 3, seconds: 566, date: 2026-12-30, commit: "72040c5c"}
+  last: {passed: 3, seconds: 195, date: 2027-01-02, commit: "3113dc30"}
 endurance/publicCertificate:
   class: rotation
   folders: [components/certificates, components/externalAccess]
@@ -561,7 +561,7 @@ endurance/schemaRegistry:
   last: {passed: 8, seconds: 183, date: 2027-01-01, commit: "4e70aa57"}
 endurance/secrets:
   class: release
-  last: {passed: 3, seconds: 1173, date: 2026-12-29, commit: "31a2eec2"}
+  last: {passed: 3, seconds: 756, date: 2027-01-02, commit: "3113dc30"}
 endurance/securitySteps:
   class: release
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
