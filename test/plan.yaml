@@ -188,7 +188,7 @@ endurance/affected:
   last: {passed: 11, seconds: 17, date: 2027-01-02, commit: "7d148944"}
 endurance/alerts:
   class: release
-  last: {passed: 7, seconds: 1339, date: 2026-12-30, commit: "61bd6848"}
+  last: {passed: 7, seconds: 1305, date: 2027-01-02, commit: "c9dc25a5"}
 endurance/anonymousListener:
   class: rotation
   folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
@@ -570,7 +570,7 @@ endurance/sharedHost:
   last: {passed: 3, seconds: 679, date: 2027-01-01, commit: 0eb1a956}
 endurance/tokens:
   class: release
-  last: {passed: 3, seconds: 2733, date: 2026-12-29, commit: "37272715"}
+  last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]
