@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type ContainerImage, imageFingerprint, streamImageArchive } from "../build/archive.ts";
 import type { ProgressCallback } from "../cache.ts";
@@ -12,9 +12,16 @@ export interface ImageDestination {
   readonly markers: string;
 }
 
-/** Returns whether the image has been imported with its current content. */
+/** Lists the markers of other images with the same name, such as the image that another release has built. */
+const listConflictingMarkers = (markers: string, image: ContainerImage): string[] =>
+  readdirSync(markers)
+    .filter((fingerprint) => fingerprint !== imageFingerprint(image))
+    .map((fingerprint) => join(markers, fingerprint))
+    .filter((marker) => readFileSync(marker, "utf8") === image.name);
+
+/** Returns whether the image has been imported with its current content, and no other image can have replaced it. */
 export const wasImageImported = (markers: string, image: ContainerImage): boolean =>
-  existsSync(join(markers, imageFingerprint(image)));
+  existsSync(join(markers, imageFingerprint(image))) && listConflictingMarkers(markers, image).length === 0;
 
 /**
  * Imports the images that containerd lacks or whose content has changed.
@@ -40,7 +47,10 @@ export async function importImagesIntoContainerd(
     await runHostCommand(ctr, [...flags, "images", "import", "-"], { input: archive });
     const code = await tarExitCode;
     if (code !== 0) throw new LocalSetupError(`The images could not be packed: tar exited with ${code ?? "a signal"}.`);
-    for (const image of missing) writeFileSync(join(markers, imageFingerprint(image)), image.name);
+    for (const image of missing) {
+      writeFileSync(join(markers, imageFingerprint(image)), image.name);
+      for (const marker of listConflictingMarkers(markers, image)) rmSync(marker);
+    }
   } finally {
     // If the import failed, tar would wait forever for a reader.
     archive.kill();

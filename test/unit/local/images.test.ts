@@ -88,6 +88,30 @@ describeOnLinux("local images: docker-archives", () => {
     assert.deepEqual(running(), []);
   });
 
+  it("imports an image again after a different image was imported under its name", async () => {
+    const name = "docker.io/example/one:1";
+    const layers = [await layer("base", { "etc/os": "debian" })];
+    const current: ContainerImage = { name, layers, config: { User: "current" } };
+    const other: ContainerImage = { name, layers, config: { User: "other" } };
+    const ctr = join(root, "ctr");
+    writeFileSync(ctr, `#!/bin/sh\ncase "$*" in *import*) cat >/dev/null ;; *) echo ${name} ;; esac\n`, {
+      mode: 0o755,
+    });
+    const at = { root, imported: join(root, "imported") } as EmbeddedClusterPaths;
+    mkdirSync(at.imported);
+    const imports = async (image: ContainerImage): Promise<boolean> => {
+      const lines: string[] = [];
+      await importImagesIntoContainerd(ctr, at, [image], (line) => lines.push(line));
+      return lines.length > 0;
+    };
+
+    assert.deepEqual([await imports(current), await imports(current)], [true, false]);
+    assert.deepEqual([await imports(other), await imports(current), await imports(current)], [true, true, false]);
+    // Release 0.5.0 adds its marker, and leaves the others.
+    writeFileSync(join(at.imported, imageFingerprint(other)), name);
+    assert.deepEqual([await imports(current), await imports(current)], [true, false]);
+  });
+
   it("packs a layer that several images share only once, with correct digests", async () => {
     const base = await layer("base", { "etc/os": "debian", "usr/share/doc/x": "left out" }, ["./usr/share/doc/*"]);
     const top = await layer("top", { "opt/app": "1" });
