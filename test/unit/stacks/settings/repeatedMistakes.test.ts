@@ -17,8 +17,9 @@ describe("four times the mistakes cost at most six times the CPU", () => {
     it(`for ${kind}`, () => {
       assert.ok(measureReport(report, 20).rules.includes(rule), `${rule} was not reported`);
       // Garbage collection and other processes only add time, so the cheapest run of each size counts.
+      // One collection of the whole test suite's heap can outlast several attempts.
       let [few, many] = [Infinity, Infinity];
-      for (let attempt = 0; attempt < 5; attempt++) {
+      for (let attempt = 0; attempt < 25; attempt++) {
         // Four small runs allocate as much as the large run, so both pay for the same garbage collections.
         const smallRuns = Array.from({ length: 4 }, () => measureReport(report, size).cost);
         few = Math.min(few, smallRuns.reduce((sum, cost) => sum + cost) / 4);
