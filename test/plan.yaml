@@ -70,7 +70,7 @@ clouds/zones:
 cluster/access:
   class: rotation
   folders: [components/users, components/topics, kafka/access, kafka/client]
-  last: {passed: 10, seconds: 39, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 10, seconds: 36, date: 2027-01-02, commit: "5072b005"}
 cluster/additionsAdmission:
   class: rotation
   folders: [components/additions]
@@ -78,15 +78,15 @@ cluster/additionsAdmission:
 cluster/agent:
   class: rotation
   folders: [agent, components/agent, components/topics, components/verify, kafka/client]
-  last: {passed: 9, seconds: 25, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 9, seconds: 23, date: 2027-01-02, commit: "5072b005"}
 cluster/archive:
   class: rotation
   folders: [components/backup]
-  last: {passed: 5, seconds: 40, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 40, date: 2027-01-02, commit: "5072b005"}
 cluster/backup:
   class: rotation
   folders: [components/backup]
-  last: {passed: 5, seconds: 17, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 14, date: 2027-01-02, commit: "5072b005"}
 cluster/benchmark:
   class: rotation
   folders: [components/benchmark]
@@ -98,7 +98,7 @@ cluster/certManagerWebhook:
 cluster/copies:
   class: rotation
   folders: [components/topics, components/balance, components/rollout/job/planner, components/rollout/job/reassign, kafka/admin]
-  last: {passed: 4, seconds: 38, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 35, date: 2027-01-02, commit: "5072b005"}
 cluster/formerControllers:
   class: rotation
   folders: [components/rollout/job/settle]
@@ -110,7 +110,7 @@ cluster/imagePaths:
 cluster/lostQuorum:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 26, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 2, seconds: 21, date: 2027-01-02, commit: "5072b005"}
 cluster/mirrorCopies:
   class: rotation
   folders: [components/mirrorMaker]
@@ -130,7 +130,7 @@ cluster/readLogins:
 cluster/reassign:
   class: rotation
   folders: [components/rollout/job, components/balance, kafka/admin]
-  last: {passed: 8, seconds: 40, date: 2027-01-02, commit: "b025db6f"}
+  last: {passed: 8, seconds: 41, date: 2027-01-02, commit: "5072b005"}
 cluster/renderedScram:
   class: rotation
   folders: [components/brokers/config, components/brokers/start, kafka/security]
@@ -138,7 +138,7 @@ cluster/renderedScram:
 cluster/replicaSafety:
   class: rotation
   folders: [components/rollout/job/reassign, components/tieredStorage, kafka/admin]
-  last: {passed: 5, seconds: 35, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 24, date: 2027-01-02, commit: "5072b005"}
 cluster/rights:
   class: rotation
   folders: [kafka/access, components/users]
@@ -154,7 +154,7 @@ cluster/secured/:
 cluster/sidecar:
   class: rotation
   folders: [components/brokers/job]
-  last: {passed: 5, seconds: 22, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 6, seconds: 20, date: 2027-01-02, commit: "5072b005"}
 cluster/standIns:
   class: rotation
   folders: [components/ui, components/ksqldb]
@@ -162,10 +162,11 @@ cluster/standIns:
 cluster/teamLosses:
   class: rotation
   folders: [components/teams, components/topics]
-  last: {passed: 6, seconds: 18, date: 2027-01-02, commit: "b025db6f"}
+  last: {passed: 6, seconds: 18, date: 2027-01-02, commit: "5072b005"}
 cluster/throttledMove:
   class: rotation
   folders: [components/rollout/job/reassign, kafka/admin]
+  last: {passed: 1, seconds: 49, date: 2027-01-02, commit: "5072b005"}
 cluster/tokens:
   class: rotation
   folders: [components/brokers/subjects, components/brokers/job, kafka/security]
@@ -208,7 +209,7 @@ endurance/authority:
 endurance/backup:
   class: rotation
   folders: [components/backup, cli/backup]
-  last: {passed: 4, seconds: 243, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 4, seconds: 242, date: 2027-01-02, commit: "5072b005"}
 endurance/balance:
   class: rotation
   folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts, kafka/admin]
@@ -268,7 +269,7 @@ endurance/cutOff:
 endurance/dataLoss:
   class: rotation
   folders: [stacks/approvals, components/topics, deploy/plan]
-  last: {passed: 4, seconds: 200, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 4, seconds: 160, date: 2027-01-02, commit: "5072b005"}
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
@@ -276,7 +277,7 @@ endurance/dayOne:
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine]
-  last: {passed: 12, seconds: 267, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 12, seconds: 268, date: 2027-01-02, commit: "5072b005"}
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -299,7 +300,7 @@ endurance/emptyVoter:
   last: {passed: 2, seconds: 253, date: 2027-01-01, commit: b192295a}
 endurance/ensembleGrowth:
   class: release
-  last: {passed: 1, seconds: 373, date: 2027-01-01, commit: 1a194681}
+  last: {passed: 1, seconds: 308, date: 2027-01-02, commit: "5072b005"}
 endurance/failingBroker:
   class: rotation
   folders: [components/rollout/job/restart]
@@ -353,11 +354,11 @@ endurance/keycloak:
 endurance/killedDrain:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine, components/rollout/job/preflight]
-  last: {passed: 1, seconds: 300, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 1, seconds: 246, date: 2027-01-02, commit: "5072b005"}
 endurance/killedRestart:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine]
-  last: {passed: 1, seconds: 346, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 1, seconds: 249, date: 2027-01-02, commit: "5072b005"}
 endurance/laggingReplica:
   class: release
   last: {passed: 1, seconds: 852, date: 2026-12-31, commit: 1a194681}
@@ -435,7 +436,7 @@ endurance/operatorCalls:
 endurance/passwords:
   class: rotation
   folders: [components/users]
-  last: {passed: 4, seconds: 380, date: 2027-01-01, commit: b192295a}
+  last: {passed: 4, seconds: 393, date: 2027-01-02, commit: "5072b005"}
 endurance/pendingBroker:
   class: rotation
   folders: [components/rollout/job/restart, components/rollout/job/preflight, components/rollout/job/settle, components/verify, stacks/state/podWork.ts]
@@ -478,11 +479,11 @@ endurance/quorum:
 endurance/recovery:
   class: rotation
   folders: [components/backup, cli/backup]
-  last: {passed: 1, seconds: 250, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 1, seconds: 219, date: 2027-01-02, commit: "5072b005"}
 endurance/releasedBrokers:
   class: rotation
   folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
-  last: {passed: 2, seconds: 137, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 2, seconds: 157, date: 2027-01-02, commit: "5072b005"}
 endurance/releasedCommands:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands]
@@ -490,7 +491,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 8, seconds: 379, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 8, seconds: 423, date: 2027-01-02, commit: "5072b005"}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
@@ -530,7 +531,7 @@ endurance/restartCommand:
 endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
-  last: {passed: 2, seconds: 231, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 2, seconds: 179, date: 2027-01-02, commit: "5072b005"}
 endurance/restoreObjects:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
@@ -550,7 +551,7 @@ endurance/safeStops:
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner, kafka/admin]
-  last: {passed: 5, seconds: 585, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 5, seconds: 462, date: 2027-01-02, commit: "5072b005"}
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
