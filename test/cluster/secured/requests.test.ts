@@ -14,7 +14,7 @@ import {
   type V1Secret,
   type V1ServiceAccount,
 } from "@kubernetes/client-node";
-import { Producer } from "@platformatic/kafka";
+import { ProduceAcks, Producer } from "@platformatic/kafka";
 import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
 import { type KafkaTestClient, readTopic } from "../../support/clients/topicReader.ts";
 import { pollUntil } from "../../support/cluster/kube.ts";
@@ -114,7 +114,9 @@ describe("teams that request topics and users from their namespaces", function (
   const write = async ({ brokers, ...access }: KafkaTestClient, topic: string, value: string): Promise<void> => {
     const producer = new Producer({ clientId: "team", bootstrapBrokers: [...brokers], retries: 3, ...access });
     try {
-      await producer.send({ messages: [{ topic, key: Buffer.from("k"), value: Buffer.from(value) }] });
+      const messages = [{ topic, key: Buffer.from("k"), value: Buffer.from(value) }];
+      // The library's default is `acks=1`, but a record can only be read after the followers have fetched it.
+      await producer.send({ messages, acks: ProduceAcks.ALL });
     } finally {
       await producer.close();
     }
