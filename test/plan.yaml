@@ -24,7 +24,7 @@ engine/site:
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]
-  last: {passed: 10, seconds: 32, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 18, seconds: 22, date: 2027-01-02, commit: "7443c870"}
 clouds/forbiddenPods:
   class: rotation
   folders: [deploy/engine, deploy/progress]
@@ -32,18 +32,19 @@ clouds/forbiddenPods:
 clouds/loadBalancers:
   class: rotation
   folders: [components/externalAccess, deploy/cluster]
-  last: {passed: 4, seconds: 9, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 8, date: 2027-01-02, commit: "7443c870"}
 clouds/manualEdits:
   class: rotation
   folders: [deploy/plan, stacks/apiServer, stacks/state]
-  last: {passed: 4, seconds: 91, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 88, date: 2027-01-02, commit: "7443c870"}
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
-  last: {passed: 4, seconds: 40, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 32, date: 2027-01-02, commit: "7443c870"}
 clouds/poolBudget:
   class: rotation
   folders: [components/brokers/objects.ts, components/shared/availability.ts]
+  last: {passed: 1, seconds: 13, date: 2027-01-02, commit: "7443c870"}
 clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
@@ -59,6 +60,7 @@ clouds/routes:
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/statefulSet.ts, components/shared/statefulSets.ts]
+  last: {passed: 1, seconds: 9, date: 2027-01-02, commit: "7443c870"}
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
@@ -90,11 +92,11 @@ cluster/backup:
 cluster/benchmark:
   class: rotation
   folders: [components/benchmark]
-  last: {passed: 4, seconds: 57, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 60, date: 2027-01-02, commit: "7443c870"}
 cluster/certManagerWebhook:
   class: rotation
   folders: [local/cluster, local/build]
-  last: {passed: 2, seconds: 3, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 2, seconds: 3, date: 2027-01-02, commit: "7443c870"}
 cluster/copies:
   class: rotation
   folders: [components/topics, components/balance, components/rollout/job/planner, components/rollout/job/reassign, kafka/admin]
@@ -102,11 +104,11 @@ cluster/copies:
 cluster/formerControllers:
   class: rotation
   folders: [components/rollout/job/settle]
-  last: {passed: 1, seconds: 7, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 1, seconds: 5, date: 2027-01-02, commit: "7443c870"}
 cluster/imagePaths:
   class: rotation
   folders: [components/rollout]
-  last: {passed: 6, seconds: 202, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 6, seconds: 151, date: 2027-01-02, commit: "7443c870"}
 cluster/lostQuorum:
   class: rotation
   folders: [components/brokers/start]
@@ -114,19 +116,19 @@ cluster/lostQuorum:
 cluster/mirrorCopies:
   class: rotation
   folders: [components/mirrorMaker]
-  last: {passed: 6, seconds: 22, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 6, seconds: 22, date: 2027-01-02, commit: "7443c870"}
 cluster/networkPolicies:
   class: rotation
   folders: [components/networkPolicies]
-  last: {passed: 12, seconds: 62, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 12, seconds: 8, date: 2027-01-02, commit: "7443c870"}
 cluster/plaintext/:
   class: rotation
   folders: [components/brokers, components/rollout, components/topics, components/verify, components/externalAccess, components/benchmark, deploy/status, kafka/client, cli/import]
-  last: {passed: 36, seconds: 457, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 36, seconds: 381, date: 2027-01-02, commit: "7443c870"}
 cluster/readLogins:
   class: rotation
   folders: [kafka/security, kafka/values/propertiesFile.ts, components/clients, components/brokers/config]
-  last: {passed: 2, seconds: 4, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 2, seconds: 4, date: 2027-01-02, commit: "7443c870"}
 cluster/reassign:
   class: rotation
   folders: [components/rollout/job, components/balance, kafka/admin]
@@ -134,7 +136,7 @@ cluster/reassign:
 cluster/renderedScram:
   class: rotation
   folders: [components/brokers/config, components/brokers/start, kafka/security]
-  last: {passed: 19, seconds: 40, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 19, seconds: 36, date: 2027-01-02, commit: "7443c870"}
 cluster/replicaSafety:
   class: rotation
   folders: [components/rollout/job/reassign, components/tieredStorage, kafka/admin]
@@ -142,11 +144,11 @@ cluster/replicaSafety:
 cluster/rights:
   class: rotation
   folders: [kafka/access, components/users]
-  last: {passed: 5, seconds: 14, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 13, date: 2027-01-02, commit: "7443c870"}
 cluster/schemaHistory:
   class: rotation
   folders: [components/connect]
-  last: {passed: 2, seconds: 44, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 2, seconds: 17, date: 2027-01-02, commit: "7443c870"}
 cluster/secured/:
   class: rotation
   folders: [components/certificates, components/users, components/teams, components/clients, components/brokers, kafka/security, kafka/access]
@@ -158,7 +160,7 @@ cluster/sidecar:
 cluster/standIns:
   class: rotation
   folders: [components/ui, components/ksqldb]
-  last: {passed: 4, seconds: 11, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 10, date: 2027-01-02, commit: "7443c870"}
 cluster/teamLosses:
   class: rotation
   folders: [components/teams, components/topics]
@@ -170,11 +172,11 @@ cluster/throttledMove:
 cluster/tokens:
   class: rotation
   folders: [components/brokers/subjects, components/brokers/job, kafka/security]
-  last: {passed: 7, seconds: 50, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 7, seconds: 49, date: 2027-01-02, commit: "7443c870"}
 cluster/zookeeper/:
   class: rotation
   folders: [components/zookeeper, components/brokers]
-  last: {passed: 11, seconds: 209, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 11, seconds: 168, date: 2027-01-02, commit: "7443c870"}
 endurance/additionalListeners:
   class: rotation
   folders: [components/externalAccess, kafka/additionalListeners.ts, kafka/listeners.ts]
@@ -578,7 +580,7 @@ endurance/twoPlatforms:
   last: {passed: 5, seconds: 320, date: 2027-01-01, commit: "892bd957"}
 endurance/upgrade:
   class: release
-  last: {passed: 10, seconds: 1556, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 10, seconds: 1389, date: 2027-01-02, commit: "7443c870"}
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
@@ -598,11 +600,11 @@ endurance/wholePlatform:
 engine/accounts:
   class: rotation
   folders: [components]
-  last: {passed: 7, seconds: 5, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 6, seconds: 3, date: 2027-01-02, commit: "7443c870"}
 engine/alerts:
   class: rotation
   folders: [components/monitoring, test/cases]
-  last: {passed: 76, seconds: 47, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 82, seconds: 47, date: 2027-01-02, commit: "7443c870"}
 engine/backupBucket:
   class: manual
 engine/dryRun:
@@ -612,15 +614,15 @@ engine/dryRun:
 engine/fullVolume:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 3, seconds: 35, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 3, seconds: 32, date: 2027-01-02, commit: "7443c870"}
 engine/inlineProgram:
   class: rotation
   folders: [stacks/embedding, stacks/state]
-  last: {passed: 1, seconds: 18, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 1, seconds: 18, date: 2027-01-02, commit: "7443c870"}
 engine/javaFlags:
   class: rotation
   folders: [kafka/java]
-  last: {passed: 5, seconds: 5, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 6, date: 2027-01-02, commit: "7443c870"}
 engine/killedUpdate:
   class: rotation
   folders: [deploy/engine]
@@ -628,25 +630,25 @@ engine/killedUpdate:
 engine/localCluster:
   class: rotation
   folders: [local/cluster, local/build]
-  last: {passed: 4, seconds: 19, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 16, date: 2027-01-02, commit: "7443c870"}
 engine/lostPod:
   class: rotation
   folders: [components/rollout, components/shared/statefulSets.ts]
-  last: {passed: 1, seconds: 6, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 1, seconds: 3, date: 2027-01-02, commit: "7443c870"}
 engine/manualChanges:
   class: rotation
   folders: [deploy/engine, stacks/apiServer, stacks/ownership]
-  last: {passed: 4, seconds: 160, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 5, seconds: 178, date: 2027-01-02, commit: "7443c870"}
 engine/namespaceAdmin:
   class: rotation
   folders: [components/namespace, stacks/clusterCheck]
-  last: {passed: 3, seconds: 13, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 3, seconds: 12, date: 2027-01-02, commit: "7443c870"}
 engine/operatorStack:
   class: manual
 engine/othersObjects:
   class: rotation
   folders: [stacks/ownership]
-  last: {passed: 2, seconds: 24, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 2, seconds: 14, date: 2027-01-02, commit: "7443c870"}
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, cli/render]
@@ -670,7 +672,7 @@ engine/status:
 engine/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
-  last: {passed: 4, seconds: 135, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 116, date: 2027-01-02, commit: "7443c870"}
 engine/watches:
   class: rotation
   folders: [local/cluster]
@@ -678,7 +680,7 @@ engine/watches:
 engine/whole:
   class: rotation
   folders: [stacks/state]
-  last: {passed: 2, seconds: 13, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 2, seconds: 12, date: 2027-01-02, commit: "7443c870"}
 kind/quickStart:
   class: rotation
   folders: [local, cli/start, cli/init, docs/clients.md, README.md, test/support/kind]
