@@ -24,13 +24,20 @@ import {
   type LiveObjectLookup,
   listDesiredObjects,
 } from "./manualEdits/objects.ts";
-import { lookupFailedWarning, type ManualChangeOutcome, manualChangeWarning } from "./manualEdits/warnings.ts";
+import type { ManualChange, ObjectReference } from "./manualEdits/types.ts";
+import { describeManualChange, lookupFailedWarning, type ManualChangeOutcome } from "./manualEdits/warnings.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 export { type LiveKubernetesObject, type LiveObjectLookup, listLiveObjectsInCluster } from "./manualEdits/objects.ts";
 
 export interface ManualChanges {
+  readonly changes: readonly ManualChange[];
+  /** One warning for each change, or a single warning if the running objects could not be listed. */
   readonly warnings: readonly SettingsProblem[];
+  /** The objects that the state contains and the settings describe, but that the cluster no longer has. */
+  readonly missingObjects: readonly ObjectReference[];
+  /** The warnings about the missing objects, for users of plain `pulumi`. */
+  readonly missingObjectWarnings: readonly SettingsProblem[];
   /** Whether brokers or controllers were added by hand. They must be drained before their StatefulSet is scaled down again. */
   readonly hasExtraNodes: boolean;
 }
@@ -48,7 +55,13 @@ interface ComparedObject {
   readonly stored: LiveKubernetesObject | undefined;
 }
 
-const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false };
+const NO_MANUAL_CHANGES: ManualChanges = {
+  changes: [],
+  warnings: [],
+  missingObjects: [],
+  missingObjectWarnings: [],
+  hasExtraNodes: false,
+};
 
 /**
  * Finds the fields that were changed by hand, by comparing the running objects with those that the settings describe. A
@@ -72,7 +85,7 @@ export async function findManualChanges(
   // A StatefulSet may have the template of an interrupted deployment although none of its pods has.
   const templateChanges = (isUnfinished(previous) && planPodChangesIfKnown(previous, settings)) || nodeSets;
   const desired = listDesiredObjects(settings);
-  const warnings: SettingsProblem[] = [];
+  const found: ReturnType<typeof describeManualChange>[] = [];
   for (const object of pairObjects(desired, live, stored)) {
     const { kind, name } = object.desired;
     const nodeSet = nodeSets.find((set) => kind === "StatefulSet" && set.name === name);
@@ -81,13 +94,20 @@ export async function findManualChanges(
     const outcome: ManualChangeOutcome = nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : "deferred";
     for (const conflict of conflicts) {
       const isDrained = kind === "StatefulSet" && extra.has(name) && conflict.path === "spec.replicas";
-      warnings.push(
-        manualChangeWarning(formatTitle(object.desired, desired, settings), conflict, isDrained ? "drained" : outcome),
-      );
+      const subject = { ...toReference(object.desired), title: formatTitle(object.desired, desired, settings) };
+      found.push(describeManualChange(subject, conflict, isDrained ? "drained" : outcome));
     }
   }
-  return { warnings, hasExtraNodes: extra.size > 0 };
+  return {
+    ...NO_MANUAL_CHANGES,
+    changes: found.map(({ change }) => change),
+    warnings: found.map(({ warning }) => warning),
+    hasExtraNodes: extra.size > 0,
+  };
 }
+
+const toReference = ({ kind, name, namespace }: DesiredObject): ObjectReference =>
+  namespace === undefined ? { kind, name } : { kind, name, namespace };
 
 function pairObjects(
   objects: readonly DesiredObject[],

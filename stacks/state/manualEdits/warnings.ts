@@ -3,6 +3,7 @@ import type { SettingsProblem } from "../../../components/shared/settings/proble
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { type FieldConflict, isInPodTemplate } from "../../apiServer/fieldConflicts.ts";
 import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
+import type { ManualChange, ObjectReference } from "./types.ts";
 
 const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
@@ -18,7 +19,7 @@ const KEEPS_PODS = "but pods that have the change keep it";
  */
 export type ManualChangeOutcome = "drained" | "restarted" | "deferred" | "unknown";
 
-const undoVerb = ({ found, wanted }: FieldConflict): string =>
+const undoVerb = ({ found, wanted }: FieldConflict): ManualChange["effect"] =>
   wanted === undefined ? "removes" : found === undefined ? "restores" : "overwrites";
 
 function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): string {
@@ -36,12 +37,29 @@ function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): 
     : `\`up --refresh\`, or any update of this object, ${effect}`;
 }
 
+/** Describes a manual change twice: as data for the plan, and as a warning for users of plain `pulumi`. */
+export function describeManualChange(
+  object: ObjectReference & Pick<ManualChange, "title">,
+  conflict: FieldConflict,
+  outcome: ManualChangeOutcome,
+): { readonly change: ManualChange; readonly warning: SettingsProblem } {
+  const warning = manualChangeWarning(object.title, conflict, outcome);
+  const change = {
+    ...object,
+    path: conflict.path,
+    effect: undoVerb(conflict),
+    description: warning.message,
+    keepsPods: outcome === "deferred" && isInPodTemplate(conflict),
+  };
+  return { change, warning };
+}
+
 /** @param title the kind and name of the object, and its namespace unless that is the platform's */
 export function manualChangeWarning(
   title: string,
   conflict: FieldConflict,
   outcome: ManualChangeOutcome,
-): SettingsProblem {
+): SettingsProblem & { readonly message: string } {
   const { path, manager = "Somebody", found, wanted } = conflict;
   const [foundText, wantedText] = [found, wanted].map((value) =>
     title.startsWith("Secret ") ? undefined : displayValue(path, value),
