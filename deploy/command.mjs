@@ -35,9 +35,8 @@ if (words[0] === "--version") {
   });
   // Completion and help need so few modules that loading them is faster than checking whether a checkout has changed.
   const needsFewModules = isCompletion || words[0] === "help" || words.includes("--help") || words.includes("-h");
-  // These commands have their own linked files, and never load the SDK.
+  // These commands have their own linked files.
   const isCheck = words[0] === "check" || words[0] === "explain";
-  if (!needsFewModules && !isCheck) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
   const { runCommandLine } = await (needsFewModules ? load : loadLinked)("cli/main", isCheck ? "check-" : "");
   await runCommandLine(words);
 }

@@ -21,7 +21,6 @@ import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/s
 import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
 import { findExpiringOverrides, holdRestarts } from "./maintenance/hold.ts";
 import { findPauseProblems } from "./maintenance/paused.ts";
-import type { JobExitWait } from "./newCluster/overlap.ts";
 import { assertOwnCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
 import { mayOverwriteFields } from "./provider.ts";
@@ -68,8 +67,6 @@ export interface CheckedDeployment {
   readonly fieldManagerOf: FieldManagerLookup | undefined;
   readonly rolledOut: RolledOutTemplates;
   readonly podWork: PodWork | undefined;
-  /** Undefined unless both the state and the namespace show that the cluster is new. */
-  readonly waitForJobExit: JobExitWait | undefined;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
   readonly fixedObjects: readonly LiveKubernetesObject[];
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
@@ -212,9 +209,6 @@ async function runChecks(
   // A provider that writes files has no cluster in which it could overwrite a field.
   const overwrite = mayOverwriteFields(problems) || writesFiles(options.kubernetes);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
-  // An empty state alone is not enough, because the volumes and brokers of an earlier stack may still exist.
-  const isNewCluster = previous.applied === undefined && identity.isGone === true;
-  const watchesJobs = isNewCluster && (queriesCluster || overrides.waitForJobExit !== undefined);
   return {
     previous,
     settings,
@@ -233,7 +227,6 @@ async function runChecks(
     rolledOut,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
     podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, deletedSets }),
-    waitForJobExit: watchesJobs ? (job, signal) => lookups.waitForJobExit(settings, job, signal) : undefined,
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

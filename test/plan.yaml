@@ -309,7 +309,7 @@ endurance/failingBroker:
   last: {passed: 2, seconds: 268, date: 2026-12-31, commit: 1a194681}
 endurance/firstStack:
   class: rotation
-  folders: [stacks/newCluster, cli/start, cli/init]
+  folders: [stacks/platform.ts, cli/start, cli/init]
   last: {passed: 6, seconds: 161, date: 2027-01-02, commit: "166bccd8"}
 endurance/firstUp:
   class: rotation
@@ -661,10 +661,6 @@ engine/shell:
   class: rotation
   folders: [components, .ci]
   last: {passed: 1, seconds: 1, date: 2027-01-01, commit: "4e70aa57"}
-engine/singleRun:
-  class: rotation
-  folders: [deploy/engine/singleRun, stacks/forecast, cli/commands/engine, deploy/engine/programRun.ts, components/shared/register.ts]
-  last: {passed: 6, seconds: 88, date: 2027-01-02, commit: "166bccd8"}
 engine/status:
   class: rotation
   folders: [deploy/status]

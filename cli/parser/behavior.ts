@@ -13,8 +13,6 @@ export interface ConfirmationBehavior {
   readonly allowsUnattendedRecordLoss?: boolean;
   /** What a change by a Job does after its plan if `--yes` is missing. With `stop`, `--yes` alone confirms any change. */
   readonly afterJobPlan?: "ask" | "stop";
-  /** Makes `up --yes` preview even a routine change in a separate run of the engine. */
-  readonly alwaysPreviews?: boolean;
 }
 
 export interface TargetBehavior {

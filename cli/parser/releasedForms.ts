@@ -28,7 +28,6 @@ const RELEASED_BEHAVIOR: Required<CommandBehavior> = {
   yesConfirmsDataLoss: true,
   allowsUnattendedRecordLoss: true,
   afterJobPlan: "stop",
-  alwaysPreviews: true,
   // These forms never used the state of `pulumi login` with --kubeconfig. If they did now, a script that cleans up a test
   // cluster would destroy the state of the real stack with the same name.
   kubeconfigSelectsState: true,

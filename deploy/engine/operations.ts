@@ -188,16 +188,6 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
   return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
 }
 
-/** Runs the deployment alone. The caller must have made sure in another way that it loses no data. */
-export async function deployPreparedStack(
-  stack: string,
-  options: DeployOptions,
-  { opened }: PreparedStack,
-): Promise<UpResult> {
-  const { result, ...deployed } = await runOperation(stack, "up", options, callUp, opened);
-  return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
-}
-
 const callUp = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
 
 /**

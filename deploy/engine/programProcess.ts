@@ -12,7 +12,6 @@ import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { engineEnvironment } from "../engineEnvironment.ts";
 import { PROGRAM_ENTRY_FILE, runsOnlyThisPackage } from "../entryFile.mjs";
 import type { EngineOptions, PulumiCliRunner } from "./engine.ts";
-import { answerQuestions, type DeploymentReviewer } from "./singleRun/channel.ts";
 
 const SERVER_SCRIPT = fileURLToPath(new URL("serveProgram.mjs", import.meta.url));
 const PACKAGE_ROOT = join(import.meta.dirname, "..", "..");
@@ -23,8 +22,6 @@ export interface ProgramProcess {
    * starts the program itself and reports the error.
    */
   readonly address: Promise<string | undefined>;
-  /** Makes the deployments in this process wait for the reviewer before they register their first resource. A caller's own process lacks it. */
-  readonly reviewDeployments?: (reviewer: DeploymentReviewer) => void;
   readonly stop: () => void;
 }
 
@@ -112,7 +109,7 @@ export function startProgramProcess(options: EngineOptions): ProgramProcess | un
     if (found !== undefined) child.send(env, () => undefined);
     return found;
   });
-  return { address, reviewDeployments: answerQuestions(child), stop: () => child.kill() };
+  return { address, stop: () => child.kill() };
 }
 
 function spawnProgram(workDir: string, env: NodeJS.ProcessEnv): StartedProcess {

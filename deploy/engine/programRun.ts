@@ -1,12 +1,9 @@
 /** Runs this program once for the engine, inside a process that can serve several runs. */
-import "./lightSdk.ts";
 import { createRequire } from "node:module";
 import * as pulumi from "@pulumi/pulumi";
 import { isGrpcError } from "@pulumi/pulumi/errors.js";
 import languagePb from "@pulumi/pulumi/proto/language_pb.js";
 import program from "../../index.ts";
-import { installDeploymentGate } from "../../stacks/forecast/gate.ts";
-import { askParent } from "./singleRun/channel.ts";
 
 export type GrpcCallback = (error: Error | null | undefined, response?: object) => void;
 
@@ -18,12 +15,6 @@ const { LanguageServer } = createRequire(import.meta.url)("@pulumi/pulumi/automa
   LanguageServer: new (program: () => Promise<unknown>) => LanguageServer;
 };
 const server = new LanguageServer(runAndLogErrors);
-
-installDeploymentGate(async (createForecast) => {
-  if (pulumi.runtime.isDryRun() || !(await askParent({ question: "isReviewed" }))) return;
-  if (!(await askParent({ question: "mayContinue", forecast: await createForecast() })))
-    throw new pulumi.RunError("This run was stopped before it changed anything, because the change needs a preview.");
-});
 
 export function handleRunRequest(call: unknown, callback: GrpcCallback): void {
   let isAnswered = false;

@@ -34,40 +34,8 @@ export function isAloneInRunner() {
   return runsOnlyThisPackage({ program: readCommandLine().at(-1), nodeOptions }, PACKAGE_ROOT);
 }
 
-/**
- * Stops the SDK from collecting debug information that nobody reads. Unlike lightSdk.ts, this patch keeps the detection of
- * promises that never settle, because the runner relies on it to keep an unfinished program from deleting resources.
- */
+/** Stops the SDK from sending three debug messages for each resource to the engine, one after another. */
 export function quietRunnerSdk() {
-  if (process.env.PULUMI_DEBUG_PROMISE_LEAKS) return;
-  const sdk = join(dirname(findRunner()), "..", "..");
-  const loaded = (file) => require.cache[join(sdk, file)]?.exports ?? {};
-
-  // Each resource would send three debug messages to the engine, one after another.
-  loaded("log/index.js").debug = () => Promise.resolve();
-
-  // Each promise would get a stack trace, which is printed only with PULUMI_DEBUG_PROMISE_LEAKS.
-  const debuggable = loaded("runtime/debuggable.js");
-  const { debuggablePromise } = debuggable;
-  debuggable.debuggablePromise = (promise, context) => {
-    const { stackTraceLimit } = Error;
-    Error.stackTraceLimit = 0;
-    try {
-      return debuggablePromise(promise, context);
-    } finally {
-      Error.stackTraceLimit = stackTraceLimit;
-    }
-  };
-
-  // V8's debugger would hash and report every module that is loaded. It is enabled again if a function is serialized.
-  const hooks = loaded("runtime/closure/v8Hooks.js");
-  const disabled = hooks.getSessionAsync?.().then((session) => {
-    session.post("Debugger.disable");
-    return session;
-  });
-  hooks.getSessionAsync = async () => {
-    const session = await disabled;
-    session.post("Debugger.enable");
-    return session;
-  };
+  const log = require.cache[join(dirname(findRunner()), "..", "..", "log", "index.js")]?.exports;
+  if (log) log.debug = () => Promise.resolve();
 }

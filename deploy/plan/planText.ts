@@ -110,12 +110,6 @@ function formatUpdate(plan: OperationResult, format: Format): string[] {
   ];
 }
 
-/** Formats a plan that was made without a preview, and therefore cannot count the objects that change. */
-export const formatPlanWithoutObjects = (plan: OperationResult, colors: Colors): string =>
-  summaryParts(plan, true)
-    .flatMap((part) => formatPart(part, { verbose: false, colors }))
-    .join("\n\n");
-
 function formatDestruction(plan: OperationResult, format: Format): string[] {
   const { steps } = plan;
   if (steps.length === 0) return [`Stack "${plan.stack}" has no resources.`];

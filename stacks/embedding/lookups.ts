@@ -10,7 +10,6 @@ import { loadKubeconfigLazily, loadKubernetesClient } from "../apiServer/lazyCli
 import type { ClusterFactsLookup } from "../clusterCheck/facts.ts";
 import { readFactsOfCluster } from "../clusterCheck/read/index.ts";
 import { findPauseInCluster, type PauseLookup } from "../maintenance/paused.ts";
-import { type JobExitLookup, waitForJobExitInCluster } from "../newCluster/jobExit.ts";
 import type { OccupantLookup } from "../ownership/deployment.ts";
 import { readOccupants } from "../ownership/occupants.ts";
 import { type ClusterTraitsLookup, findTraitsOfCluster } from "../state/clusterTraits.ts";
@@ -36,7 +35,6 @@ export interface KubernetesClusterLookups {
   readonly listLiveObjects: LiveObjectLookup;
   readonly listCertificateSecrets: CertificateSecretLookup;
   readonly findPause: PauseLookup;
-  readonly waitForJobExit: JobExitLookup;
 }
 export type LookupOverrides = {
   readonly [K in keyof KubernetesClusterLookups]?: KubernetesClusterLookups[K] | undefined;
@@ -106,9 +104,6 @@ export function createClusterLookups(
     findPause:
       overrides.findPause ??
       (async (settings) => (writesFiles(provider) ? undefined : findPauseInCluster(withProviderCluster(settings)))),
-    waitForJobExit:
-      overrides.waitForJobExit ??
-      (async (settings, job, signal) => waitForJobExitInCluster(withProviderCluster(settings), job, signal)),
   };
 }
 

@@ -14,8 +14,7 @@
  *
  * | file | use |
  * |---|---|
- * | deploy/engine/lightSdk.ts, pulumiRunner.mjs | patch the SDK to collect less debug information |
- * | deploy/engine/deferSdkModules.mjs | makes the SDK load three of its dependencies on first use |
+ * | deploy/engine/pulumiRunner.mjs | stops the SDK from sending debug messages |
  * | deploy/engine/programServer.ts, programRun.ts | serve the program with the SDK's gRPC service and `LanguageServer` |
  * | deploy/engine/programProcess.ts, esc.ts | call `PulumiCommand.run` with arguments that the Automation API lacks |
  * | provider/organization.ts | calls `_setOrganization` if the engine passes no organization to the plugin |

@@ -12,16 +12,14 @@ import { resolveStackAccess } from "../../../deploy/cluster/stackAccess.ts";
 import { colorsFor } from "../../../deploy/colors.ts";
 import { stackFilePath } from "../../../deploy/engine/engine.ts";
 import { DataLossError, NotApprovedError, ResourceFailedError } from "../../../deploy/engine/errors.ts";
-import { type PreparedStack, prepareStackForDeployment } from "../../../deploy/engine/killed/cleanup.ts";
+import { prepareStackForDeployment } from "../../../deploy/engine/killed/cleanup.ts";
 import type { UpOptions } from "../../../deploy/engine/operations.ts";
 import * as operations from "../../../deploy/engine/operations.ts";
 import { withProgramProcess } from "../../../deploy/engine/programProcess.ts";
 import { readReconcileWarnings } from "../../../deploy/engine/reports/jobLogs.ts";
 import type { OperationResult, UpResult } from "../../../deploy/engine/results.ts";
-import { findSingleRunChange, startSingleRun } from "../../../deploy/engine/singleRun/index.ts";
 import { losesData } from "../../../deploy/plan/dataLoss.ts";
 import { formatPlanDataLosses, losses } from "../../../deploy/plan/notices.ts";
-import { formatPlanWithoutObjects } from "../../../deploy/plan/planText.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../../deploy/plan/progress.ts";
 import { formatDeployClosing } from "../../../deploy/progress/closing.ts";
 import { commandSeconds } from "../../../deploy/progress/commandTime.ts";
@@ -38,7 +36,7 @@ import {
   prepareOperation,
   withLiveProgress,
 } from "./operation.ts";
-import { assertNotStopped, wasInterrupted } from "./stopSignal.ts";
+import { assertNotStopped } from "./stopSignal.ts";
 
 export interface UpInput extends OperationInput {
   readonly confirmReplace?: boolean;
@@ -57,21 +55,10 @@ function snapshotSettings(stack: string, options: UpOptions): string | undefined
   }
 }
 
-const prepareStack = (stack: string, options: UpOptions): Promise<PreparedStack> =>
-  prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
-
-interface Operation extends PreparedOperation {
-  /** Set if the command has already opened the stack. */
-  readonly preparedStack?: PreparedStack;
-}
-
 /** Prints the plan and asks the user to confirm it. */
-async function previewAndConfirm(
-  input: UpInput,
-  { options, context, preparedStack }: Operation,
-): Promise<OperationResult> {
+async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
   const { stack, dryRun } = input;
-  const prepared = dryRun ? {} : (preparedStack ?? (await prepareStack(stack, options)));
+  const prepared = dryRun ? {} : await prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
   assertNotStopped(stack, options.signal);
   const previewedSettings = snapshotSettings(stack, options);
   const plan = await operations.preview(stack, options, prepared);
@@ -159,7 +146,11 @@ async function deployAndReport(
   await printDeployment(input, options, result);
 }
 
-async function confirmAndDeploy(input: UpInput, prepared: Operation, onStart?: () => Promise<void>): Promise<void> {
+async function confirmAndDeploy(
+  input: UpInput,
+  prepared: PreparedOperation,
+  onStart?: () => Promise<void>,
+): Promise<void> {
   const { stack, approved } = input;
   // An approved plan needs no question, because the approver has already seen and confirmed it.
   const approval: UpOptions =
@@ -182,37 +173,14 @@ async function confirmAndDeploy(input: UpInput, prepared: Operation, onStart?: (
  * Previews and deploys a stack.
  * @param onStart is called before anything changes
  */
-export async function deployStack(input: UpInput, prepared: Operation, onStart?: () => Promise<void>): Promise<void> {
+export async function deployStack(
+  input: UpInput,
+  prepared: PreparedOperation,
+  onStart?: () => Promise<void>,
+): Promise<void> {
   const deploy = (options: UpOptions) => confirmAndDeploy(input, { ...prepared, options }, onStart);
   // An approved deployment starts its own program process.
   await (input.approved === undefined ? withProgramProcess(prepared.options, deploy) : deploy(prepared.options));
 }
 
-/** Whether nobody is asked, and no option needs the steps of a preview. */
-const allowsSingleRun = (input: UpInput): boolean =>
-  input.yes === true &&
-  input.approved === undefined &&
-  ![input.dryRun, input.expectNoChanges, input.refresh, input.verbose, input.alwaysPreviews].some(Boolean);
-
-/** Deploys a routine change with one run of the engine, and any other change after a preview. */
-async function deployWithoutQuestion(input: UpInput, { options, context }: PreparedOperation): Promise<void> {
-  const { stack } = input;
-  const preparedStack = await prepareStack(stack, options);
-  const change = await findSingleRunChange(stack, options, preparedStack);
-  if (change === undefined) return deployStack(input, { options, context, preparedStack });
-  assertNotStopped(stack, options.signal);
-  const { plan, proceed, abandon } = await startSingleRun(stack, options, preparedStack, change);
-  if (plan === undefined || wasInterrupted() || options.signal?.aborted) {
-    await abandon();
-    assertNotStopped(stack, options.signal);
-    return deployStack(input, { options: { ...options, program: undefined }, context });
-  }
-  printStderr(wrapLines(formatPlanWithoutObjects(plan, colorsFor(process.stderr)), process.stderr));
-  return deployAndReport(input, options, proceed, plan);
-}
-
-export async function runUp(input: UpInput): Promise<void> {
-  const prepared = await prepareOperation(input);
-  if (!allowsSingleRun(input)) return deployStack(input, prepared);
-  return withProgramProcess(prepared.options, (options) => deployWithoutQuestion(input, { ...prepared, options }));
-}
+export const runUp = async (input: UpInput): Promise<void> => deployStack(input, await prepareOperation(input));

@@ -2,7 +2,6 @@
  * Makes Pulumi's SDK cheaper for tests that run hundreds of deployments under mocks. The product does not use these patches,
  * because a single deployment gains little from them. The engine tests therefore cover the SDK as users run it.
  */
-import "../../../deploy/engine/lightSdk.ts";
 import { createRequire } from "node:module";
 import { decodeProtobufStruct, encodeProtobufStruct, type ProtobufMessageArray } from "./protobufStructs.ts";
 
@@ -13,6 +12,10 @@ interface StructClass {
 }
 
 const sdk = createRequire(createRequire(import.meta.url).resolve("@pulumi/pulumi"));
+
+// The SDK takes a stack trace for each of its promises, and sends three debug messages for each resource.
+Object.assign(sdk("./runtime/debuggable") as object, { debuggablePromise: (promise: Promise<unknown>) => promise });
+Object.assign(sdk("./log") as object, { debug: () => Promise.resolve() });
 
 // The SDK records the source position of each resource, which takes a stack trace.
 const { Resource } = sdk("./resource") as { Resource: { callsites: () => unknown[] } };
