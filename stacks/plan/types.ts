@@ -1,0 +1,74 @@
+/**
+ * The plan of one platform, as the program hands it to the deploy library. Every decision about a deployment reads this
+ * value, and every text about it is derived from it. It is plain JSON data without secrets.
+ */
+import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import type { ManualChange, ObjectReference } from "../state/manualEdits/types.ts";
+import type { PodSetChange } from "../state/restartPlan.ts";
+
+export interface Loss {
+  /** The line that people confirm, or copy into `allowDataLoss`. components/topics/losses.ts defines its form. */
+  readonly line: string;
+  /** The part of the deployment that causes the loss: the reconcile Job, the brokers' restart, or the new backup schedule. */
+  readonly causedBy: "reconcile" | "restart" | "backup";
+  /** Whether the reconcile Job receives the line as an approval. A loss that a topic inherits from a default has none. */
+  readonly isApproval: boolean;
+  /** The id that a deleted or recreated topic had during the preview, if the preview could read Kafka. */
+  readonly topicId?: string;
+}
+
+export interface Revocation {
+  readonly user: string;
+  readonly line: string;
+}
+
+export interface DisabledSafeguard {
+  /** The path of the setting that switches the safeguard off. */
+  readonly setting: string;
+  readonly line: string;
+}
+
+/** What a deployment takes away. These lists are never shortened. */
+export interface Removals {
+  readonly losses: readonly Loss[];
+  readonly revocations: readonly Revocation[];
+  readonly safeguards: readonly DisabledSafeguard[];
+}
+
+export interface Restarts {
+  /** What happens to each StatefulSet of brokers, controllers or ZooKeeper members. */
+  readonly nodeSets: readonly PodSetChange[];
+  /** Describes a restart of ksqlDB's servers that no setting causes. */
+  readonly ksqldb: readonly string[];
+  /** Describes the restarts that follow days later, because a certificate changes. */
+  readonly later: readonly string[];
+}
+
+/** The values are JSON with secrets hidden, or `none` if the setting is absent. */
+export interface ChangedSetting {
+  readonly path: string;
+  readonly before: string;
+  readonly after: string;
+}
+
+export interface PlatformPlan extends Removals {
+  /** The name of the platform, if it has one. */
+  readonly name?: string;
+  /** Digests of what the plan was made from. A deployment that follows the plan must find the same. */
+  readonly basis: { readonly state: string; readonly settings: string };
+  readonly restarts: Restarts;
+  /** The deployment undoes such a change if it updates the object. */
+  readonly manualChanges: readonly ManualChange[];
+  /** The objects that the state contains and the cluster lacks. Only a deployment that refreshes can recreate them. */
+  readonly missingObjects: readonly ObjectReference[];
+  /** Describes the change that waits for a maintenance window, if there is one. The first line says until when. */
+  readonly held?: readonly string[];
+  readonly settings: readonly ChangedSetting[];
+  /** These three lists describe the changes to topics, users and existing volumes, one line each. */
+  readonly topics: readonly string[];
+  readonly users: readonly string[];
+  readonly volumes: readonly string[];
+  /** Descriptions of the pods that are down. */
+  readonly downPods: readonly string[];
+  readonly warnings: readonly SettingsProblem[];
+}
