@@ -1,7 +1,6 @@
 /**
  * Builds the arguments of a stack's node sets, which are the StatefulSets of the brokers, the controllers and
- * ZooKeeper. The program creates the StatefulSets from these arguments, and the plan uses the same arguments to predict
- * which pods a change restarts.
+ * ZooKeeper.
  */
 
 import { migrationPhaseLayout } from "../kafka/coordination.ts";

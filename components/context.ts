@@ -2,6 +2,7 @@
 
 import type { BrokerPod } from "../kafka/brokers/ids.ts";
 import type { PlatformCertsAndLogins } from "./access.ts";
+import type { PodAffectingSettings } from "./allNodeSets.ts";
 import type { PodSetWork } from "./rollout/job/restart/outdated.ts";
 import type { Settings } from "./settings.ts";
 import type { ComponentContext, ComponentPods, InClusterProgramBundles } from "./shared/componentContext.ts";
@@ -79,4 +80,19 @@ export interface PlatformContext extends ComponentContext<Settings> {
   readonly pods: readonly ComponentPods[];
   /** Returns the final pod templates of the Deployments and StatefulSets of those components. */
   readonly applicationTemplates: () => readonly unknown[];
+  /** Returns the digest of the final pod template of a StatefulSet of brokers, controllers or ZooKeeper. */
+  readonly templateDigest: (statefulSet: string) => string;
 }
+
+/**
+ * The context with which components/podTemplates.ts reads the nodes' pod templates. The plan also reads them for
+ * earlier and partly reverted settings, so this context contains nothing that other components have to build.
+ */
+export interface TemplateContext extends Pick<PlatformContext, "rollout" | "imagePullSecrets"> {
+  readonly stack: PodAffectingSettings;
+  /** The component leaves out its Jobs, because their input depends on the plan. */
+  readonly isTemplateOnly: true;
+}
+
+/** The context of the components for brokers, controllers and ZooKeeper, which both the plan and the deployment call. */
+export type NodeContext = PlatformContext | TemplateContext;

@@ -1,6 +1,6 @@
 /** Builds the Job that waits for the load balancers of new brokers, before those brokers start and Kafka can use them. */
 import { hasPools, listBrokerPods } from "../kafka/brokers/ids.ts";
-import type { PlatformContext } from "./context.ts";
+import type { NodeContext } from "./context.ts";
 import { listExternalListeners } from "./externalAccess/externalListeners.ts";
 import { listenerServiceName } from "./externalAccess/listener.ts";
 import { loadBalancerTimeoutMs } from "./externalAccess/loadBalancerStatus.ts";
@@ -44,10 +44,9 @@ export function brokerLoadBalancers(
 }
 
 /** If the deployment adds brokers behind load balancers, puts the Job between the brokers' Services and their StatefulSets. */
-export function withLoadBalancerJob(
-  { stack, rollout, labels, adminAgent, brokers }: PlatformContext,
-  objects: readonly PlatformObject[],
-): PlatformObject[] {
+export function withLoadBalancerJob(context: NodeContext, objects: readonly PlatformObject[]): PlatformObject[] {
+  if ("isTemplateOnly" in context) return [...objects];
+  const { stack, rollout, labels, adminAgent, brokers } = context;
   const ids = listBrokerPods(stack).map(({ id }) => id);
   const newBrokers = rollout.joiningBrokers ?? ids.filter((id) => id >= (rollout.joinedFrom ?? Infinity));
   const listeners = listAwaitedListeners(stack).map(({ loadBalancers, isLocal }) => ({

@@ -4,8 +4,7 @@
  */
 import { countBrokers, removesBrokers } from "../kafka/brokers/ids.ts";
 import { hasListenerSecrets } from "../kafka/security/listenerCertificates.ts";
-import type { PlatformContext } from "./context.ts";
-import { describePodSets } from "./podTemplates.ts";
+import type { NodeContext } from "./context.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
 import type { DeployedNodeSet, PodSetWork } from "./rollout/job/restart/outdated.ts";
 import { listNextHosts } from "./rollout/listenerHosts.ts";
@@ -28,20 +27,20 @@ const UNKNOWN_PODS: PodSetWork = { existing: 0, restart: "changed" };
 
 /** Returns the objects of a role, followed by its restart Job. A role that the stack does not have gets no Job. */
 export function withRestartJob(
-  context: PlatformContext,
+  context: NodeContext,
   role: NodeRole,
   objects: readonly PlatformObject[],
 ): PlatformObject[] {
-  const { stack, rollout, overrides, labels, adminAgent, brokers } = context;
+  if ("isTemplateOnly" in context) return [...objects];
+  const { stack, rollout, overrides, labels, adminAgent, brokers, templateDigest } = context;
   const group = listNodeGroups(stack).find((each) => each.role === role);
   if (group === undefined) return [...objects];
   const { podWork, isRendered } = rollout;
-  const templateOf = (name: string) => describePodSets(stack).find((set) => set.name === name)?.digest ?? "";
   const sets = group.sets.map(
     (set): DeployedNodeSet => ({
       ...set,
       ...(podWork?.sets[set.name] ?? UNKNOWN_PODS),
-      template: isRendered && templateOf(set.name),
+      template: isRendered && templateDigest(set.name),
     }),
   );
   const isFirstStart = !isRendered && sets.every(({ existing }) => existing === 0) && rollout.number === 1;
@@ -61,7 +60,7 @@ export function withRestartJob(
       ...{ brokers, inputs: {}, apiToken: true, usesLease: true },
     },
     // Every attempt at a first deployment has the number 1, so the number alone would miss a corrected template.
-    subject: [rollout.number, sets.map(({ name }) => templateOf(name))],
+    subject: [rollout.number, sets.map(({ name }) => templateDigest(name))],
     deadline: timeout + JOB_OVERHEAD_MS,
     after: objectIds([...filterByKind(objects, "StatefulSet"), ...filterByKind(objects, "PodDisruptionBudget")]),
   });
@@ -71,7 +70,7 @@ export function withRestartJob(
     sets.every(({ restart, existing, replicas }) => restart === "none" && existing === replicas);
   const annotated = objects.map((object) =>
     isRendered && object.kind === "StatefulSet"
-      ? { ...object, annotations: { ...object.annotations, [TEMPLATE_DIGEST_ANNOTATION]: templateOf(object.name) } }
+      ? { ...object, annotations: { ...object.annotations, [TEMPLATE_DIGEST_ANNOTATION]: templateDigest(object.name) } }
       : object,
   );
   return [...annotated, isIdle ? { ...job, options: { ...job.options, ignoreChanges: ["metadata", "spec"] } } : job];

@@ -4,6 +4,7 @@ import { applyPodAdditions } from "../components/additions/objects.ts";
 import type { PlatformContext } from "../components/context.ts";
 import { DEPLOYMENT_MARKER_ID } from "../components/dependencies.ts";
 import { enabledComponents } from "../components/enabled.ts";
+import { assertPlannedTemplates } from "../components/podTemplates.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
 import { memoizeByValue } from "../components/shared/memoize.ts";
@@ -26,7 +27,9 @@ export function platformComponentSpecs(context: PlatformContext): ComponentSpec[
     specs.push(componentSpec(type, id, objects, [...resolveDependencies(component, context), ...objectIds(awaited)]));
   }
   assertKnownDependencyPaths(specs);
-  return applyPodAdditions(specs, context.stack);
+  const finished = applyPodAdditions(specs, context.stack);
+  assertPlannedTemplates(finished, context.stack);
+  return finished;
 }
 
 const EMPTY_PROGRAMS: InClusterProgramBundles = {

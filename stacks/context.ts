@@ -15,6 +15,7 @@ import {
   enabledComponentUsers,
   unusedComponentUsers,
 } from "../components/enabled.ts";
+import { describePodSets } from "../components/podTemplates.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
 import { memoize } from "../components/shared/memoize.ts";
@@ -55,6 +56,8 @@ export function createPlatformContext(
     adminAgent,
     fetcher: programs.fetcher.code,
     pods: enabledComponentPods(stack),
+    templateDigest: (statefulSet: string) =>
+      describePodSets(stack).find(({ name }) => name === statefulSet)?.digest ?? "",
   };
   const topics = describeTopics(context, enabledComponentTopics(stack));
   const platform: PlatformContext = {

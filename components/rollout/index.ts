@@ -11,7 +11,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { brokerLoadBalancers } from "../loadBalancerJob.ts";
-import { describePodTemplates } from "../podTemplates.ts";
+import { describePodSets } from "../podTemplates.ts";
 import type { Settings } from "../settings.ts";
 import { rolloutAccountObjects } from "./accountObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
@@ -155,7 +155,7 @@ function checkedNodeSets(settings: Settings): NodeSetTemplate[] {
   const initScripts = new Map(
     kafkaNodeSets(settings).map((set) => [set.name, nodeConfigFiles(set)[NODE_CONFIG_FILES.init]]),
   );
-  return describePodTemplates(settings).map(({ name, replicas, template }) => ({
+  return describePodSets(settings).map(({ name, replicas, template }) => ({
     ...checkedWorkload(settings, template),
     isDefaultPool: name === settings.names.brokers && replicas > 0,
     initScript: initScripts.get(name),

@@ -3,7 +3,7 @@
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { listQuorumVoters } from "../../kafka/quorum.ts";
 import { buildAllNodeSetArgs, isNodeSetProtected, kafkaNodeSets } from "../allNodeSets.ts";
-import type { PlatformContext } from "../context.ts";
+import type { NodeContext, PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { withRestartJob } from "../restartJobs.ts";
@@ -19,7 +19,7 @@ export const zookeeper = {
   id: "zookeeper",
   type: "ZooKeeperEnsemble",
   dependsOn: ["namespace", ...ACCESS_COMPONENT_IDS, "network-policies", ...PRE_CHANGE_COMPONENT_IDS],
-  objects: (context) => {
+  objects: (context: NodeContext) => {
     const { stack, rollout, imagePullSecrets } = context;
     const args = buildAllNodeSetArgs(stack, rollout.firstVoters).ensemble;
     const deletionProtection = isNodeSetProtected(stack, "ensemble");

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, type V1Namespace, type V1Pod } from "@kubernetes/client-node";
 import type { PodTemplate } from "../../components/additions/podTemplate.ts";
-import { describePodTemplates } from "../../components/podTemplates.ts";
+import { describePodSets } from "../../components/podTemplates.ts";
 import { DeferredValue } from "../../components/shared/deferred.ts";
 import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
@@ -17,7 +17,7 @@ function brokerPod(kafka: JsonObject): V1Pod {
   // The settings are loaded as `privileged`, because the rules would refuse some of the additions under `restricted`.
   // The pod is then built for `restricted`.
   const namespace = { ...settings.namespace, podSecurity: "restricted" as const };
-  const { metadata, spec } = describePodTemplates({ ...settings, namespace }).at(-1)?.template as PodTemplate;
+  const { metadata, spec } = describePodSets({ ...settings, namespace }).at(-1)?.template as PodTemplate;
   const volumes = [...(spec.volumes ?? []), { name: "data", emptyDir: {} }];
   const pod = { metadata: { ...metadata, name: "kafka-0" }, spec: { ...spec, volumes, serviceAccountName: "default" } };
   return JSON.parse(

@@ -5,7 +5,6 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { generationSuffix, signingCaGeneration } from "../../../components/certificates/caRotation.ts";
-import { describePodSets } from "../../../components/podTemplates.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";
@@ -18,7 +17,7 @@ import { planPodChanges } from "../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
 import { IN_CI, propertyRunCount } from "../../support/generators/runCount.ts";
 import { recordProgram } from "../../support/mocks/record.ts";
-import { ALL_STACKS, recordedStack, STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
+import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
 import { inputAt, type RecordedResource, resourceKind } from "../../support/mocks/world.ts";
 import { CHANGE_STARTING_POINTS, settingsChange } from "../../support/settings/arbitraryChanges.ts";
 import { loadTestSettings } from "../../support/settings/load.ts";
@@ -48,8 +47,8 @@ const hasPods = (set: RecordedResource | undefined): set is RecordedResource =>
   set !== undefined && inputAt(set, "spec.replicas") !== 0;
 
 /** Returns the pod template without the cluster id. */
-const template = (set: RecordedResource, clusterId = CLUSTER_ID): string =>
-  JSON.stringify(inputAt(set, "spec.template")).replaceAll(clusterId, "");
+const template = (set: RecordedResource): string =>
+  JSON.stringify(inputAt(set, "spec.template")).replaceAll(CLUSTER_ID, "");
 
 /**
  * The fields for which the Kubernetes provider replaces a StatefulSet. `fixedParts` adds the fields of the claim
@@ -194,25 +193,5 @@ describe("changes of settings", function () {
       { numRuns: propertyRunCount(25), seed },
     );
     assert.ok(!IN_CI || seen.size === 2, `seed ${seed}`);
-  });
-
-  it("are planned with the same pod templates that the platform deploys, in every stack", async () => {
-    for (const stack of ALL_STACKS) {
-      const { resources, outputs } = await recordedStack(stack);
-      // The restart plan covers only the StatefulSets of nodes.
-      const nodeSets = [...sets(resources).values()].filter(({ name }) => /-nodes(-|$)/.test(name));
-      const made = new Map(nodeSets.map((set) => [String(inputAt(set, "metadata.name")), set]));
-      const planned = describePodSets(stack.settings());
-      assert.deepEqual(planned.map(({ name }) => name).sort(), [...made.keys()].sort(), stack.title);
-      for (const { name, template: expected } of planned) {
-        const set = made.get(name);
-        assert.ok(set);
-        assert.deepEqual(
-          JSON.parse(template(set, String(outputs["clusterId"]))),
-          JSON.parse(JSON.stringify(expected)),
-          stack.title,
-        );
-      }
-    }
   });
 });

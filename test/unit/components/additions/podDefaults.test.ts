@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { type PodWorkload, toPodWorkload } from "../../../../components/additions/objects.ts";
 import type { PodTemplate } from "../../../../components/additions/podTemplate.ts";
-import { describePodTemplates } from "../../../../components/podTemplates.ts";
-import { filterByKind, listKubernetesObjects, listWorkloads } from "../../../../components/shared/objects.ts";
+import { describePodSets } from "../../../../components/podTemplates.ts";
+import { filterByKind, listKubernetesObjects } from "../../../../components/shared/objects.ts";
 import { getAtPath, type JsonObject } from "../../../../components/shared/settings/path.ts";
 import { parseCpuCores } from "../../../../kafka/values/units.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
@@ -57,15 +57,8 @@ describe("the admission rules of managed clusters", () => {
 
 describe("pod defaults", () => {
   it("change nothing with podDefaults 1 and podUser 1000", () => {
-    const nodes = (set: SetValues) => describePodTemplates(loadTestSettings(DEDICATED, set).settings);
+    const nodes = (set: SetValues) => describePodSets(loadTestSettings(DEDICATED, set).settings);
     assert.deepEqual(nodes({ ...REQUIRED, podDefaults: 1, "namespace.podUser": 1000 }), nodes(REQUIRED));
-  });
-
-  it("give the restart plan the templates that are deployed", () => {
-    const { settings } = loadTestSettings(ALL_COMPONENTS_ENABLED, { ...NEW, "namespace.podUser": "assigned" });
-    const deployed = listWorkloads(componentSpecsForSettings(settings), "StatefulSet");
-    for (const { name, template } of describePodTemplates(settings))
-      assert.deepEqual(template, deployed.find((workload) => workload.name === name)?.template);
   });
 
   it("announce no restart of ksqlDB's servers once they have the new node selector", () => {

@@ -4,7 +4,7 @@ import { brokerProperties } from "../../../../components/brokers/config/serverPr
 import { parseLocalKafkaNode } from "../../../../components/brokers/job/sidecar/node.ts";
 import { clientCaIssuerRef, clientCaObjects } from "../../../../components/certificates/clientCas.ts";
 import { clientCertificateSettings } from "../../../../components/certificates/clientSettings.ts";
-import { describePodTemplates } from "../../../../components/podTemplates.ts";
+import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { Settings } from "../../../../components/settings.ts";
 import { DeferredValue } from "../../../../components/shared/deferred.ts";
 import { listKubernetesObjects } from "../../../../components/shared/objects.ts";
@@ -133,7 +133,7 @@ describe("a company's CA", () => {
 describe("the trust stores of listeners with clientCa", () => {
   it("are read by the server and the sidecar from the ConfigMap of that CA alone", () => {
     const settings = certificateListenerSettings();
-    const template = describePodTemplates(settings).find(({ role }) => role === "brokers")?.template;
+    const template = describePodSets(settings).find(({ role }) => role === "brokers")?.template;
     const { containers = [], volumes = [] } = (template as V1PodTemplateSpec).spec ?? {};
     const text = renderProperties(brokerProperties(settings)).replaceAll("@NODE_ID@", "0");
     const { encrypted = [] } = parseLocalKafkaNode("server.properties", text, (path) => path);
