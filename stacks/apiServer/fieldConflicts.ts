@@ -7,7 +7,7 @@
  */
 import type { KubernetesObject, V1ManagedFieldsEntry } from "@kubernetes/client-node";
 import { DeferredValue } from "../../components/shared/deferred.ts";
-import { containsValue, getField, hasExtraValue, isFilledIn, isNested, isOmittable } from "./fieldValues.ts";
+import { containsValue, getField, hasExtraValue, isFilledIn } from "./fieldValues.ts";
 
 export interface FieldConflict {
   /** The path of the field, for example `spec.template.spec.containers[name=kafka].image`. */
@@ -24,9 +24,10 @@ export interface FieldConflict {
  * Kubernetes' FieldsV1. `f:<name>` is a field, `k:<json>` is the list item with these keys, `v:<json>` is a member of a
  * set, and `.` is the node itself. A node without children is a value that is replaced as a whole.
  */
-type FieldSet = { readonly [key: string]: FieldSet };
+export type FieldSet = { readonly [key: string]: FieldSet };
 
-const isProvider = ({ manager = "" }: V1ManagedFieldsEntry): boolean => /^pulumi-(resource-)?kubernetes/.test(manager);
+export const isProvider = ({ manager = "" }: V1ManagedFieldsEntry): boolean =>
+  /^pulumi-(resource-)?kubernetes/.test(manager);
 
 const isTakenOver = ({ manager = "", subresource }: V1ManagedFieldsEntry): boolean =>
   /^(kubectl|before-first-apply)/.test(manager) && !subresource;
@@ -87,42 +88,22 @@ function findDifferences(fields: FieldSet, field: FieldConflict, name: string): 
   });
 }
 
-/** Returns the fields of the desired pod template that an object lacks. Kubernetes does not record who removes a field. */
-export const findMissingTemplateFields = (object: unknown, desired: object): FieldConflict[] =>
-  findMissing(["spec", "template"].reduce(childField, { path: "", found: object, wanted: desired }));
-
-function findMissing(field: FieldConflict): FieldConflict[] {
-  const { found, wanted } = field;
-  if (found === undefined) return isOmittable(wanted) ? [] : [field];
-  if (!isNested(wanted)) return [];
-  if (!Array.isArray(wanted)) return Object.keys(wanted).flatMap((name) => findMissing(childField(field, name)));
-  // A list without such keys is replaced as a whole, so whoever removes an item becomes the list's owner.
-  return wanted.flatMap((item) => {
-    const key = ["mountPath", "name", "topologyKey", "ip"].find((name) => typeof getField(item, name) === "string");
-    if (key === undefined) return [];
-    const isUnique = wanted.every((other) => other === item || getField(other, key) !== getField(item, key));
-    return isUnique ? findMissing(listItem(field, [[key, getField(item, key)]])) : [];
-  });
-}
-
-const childField = ({ path, found, wanted }: FieldConflict, name: string): FieldConflict => ({
+export const childField = ({ path, found, wanted }: FieldConflict, name: string): FieldConflict => ({
   path: path === "" ? name : `${path}.${name}`,
   found: getField(found, name),
   wanted: getField(wanted, name),
 });
 
-/**
- * Selects the list item that has these key values. If the item omits a key, such as a port's `protocol`, that key counts
- * as a match, because the API server fills in a default.
- */
-function listItem(
-  { path, found, wanted }: FieldConflict,
-  keys: readonly (readonly [string, unknown])[],
-): FieldConflict {
+type KeyValues = readonly (readonly [string, unknown])[];
+
+/** If the item omits a key, such as a port's `protocol`, that key counts as a match, because the API server fills in a default. */
+export const hasKeyValues = (item: unknown, keys: KeyValues): boolean =>
+  keys.every(([key, value]) => (getField(item, key) ?? value) === value);
+
+/** Selects the list item that has these key values. */
+export function listItem({ path, found, wanted }: FieldConflict, keys: KeyValues): FieldConflict {
   const select = (list: unknown): unknown =>
-    Array.isArray(list)
-      ? list.find((item) => keys.every(([key, value]) => (getField(item, key) ?? value) === value))
-      : undefined;
+    Array.isArray(list) ? list.find((item) => hasKeyValues(item, keys)) : undefined;
   return {
     path: `${path}[${keys.map((pair) => pair.join("=")).join()}]`,
     found: select(found),

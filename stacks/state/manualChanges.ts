@@ -8,24 +8,30 @@ import { formatSettingPath, getAtPath } from "../../components/shared/settings/p
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
-import {
-  type FieldConflict,
-  findCopiedFields,
-  findFieldConflicts,
-  findMissingTemplateFields,
-} from "../apiServer/fieldConflicts.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
+import { isInterrupted } from "./history.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
 import type { RolledOutTemplates } from "./livePods/sets.ts";
+import { type ComparedObject, findConflicts } from "./manualEdits/conflicts.ts";
+import { findUnlistedObjects } from "./manualEdits/missingObjects.ts";
 import {
   type DesiredObject,
+  indexObjects,
+  keyOfObject,
   type LiveKubernetesObject,
   type LiveObjectLookup,
   listDesiredObjects,
+  toReference,
 } from "./manualEdits/objects.ts";
 import type { ManualChange, ObjectReference } from "./manualEdits/types.ts";
-import { describeManualChange, lookupFailedWarning, type ManualChangeOutcome } from "./manualEdits/warnings.ts";
+import {
+  describeManualChange,
+  lookupFailedWarning,
+  type ManualChangeOutcome,
+  missingObjectWarning,
+} from "./manualEdits/warnings.ts";
+import { listDeletedNodeSets } from "./podWork.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 export { type LiveKubernetesObject, type LiveObjectLookup, listLiveObjectsInCluster } from "./manualEdits/objects.ts";
@@ -36,7 +42,7 @@ export interface ManualChanges {
   readonly warnings: readonly SettingsProblem[];
   /** The objects that the state contains and the settings describe, but that the cluster no longer has. */
   readonly missingObjects: readonly ObjectReference[];
-  /** The warnings about the missing objects, for users of plain `pulumi`. */
+  /** One warning that lists the missing objects for users of plain `pulumi`, or none. */
   readonly missingObjectWarnings: readonly SettingsProblem[];
   /** Whether brokers or controllers were added by hand. They must be drained before their StatefulSet is scaled down again. */
   readonly hasExtraNodes: boolean;
@@ -44,15 +50,9 @@ export interface ManualChanges {
 
 /** What is known about the running objects apart from their fields. */
 export interface EngineView {
+  /** The objects in Pulumi's state. */
   readonly stored?: readonly LiveKubernetesObject[];
   readonly rolledOut?: RolledOutTemplates;
-}
-
-interface ComparedObject {
-  readonly desired: DesiredObject;
-  readonly live: LiveKubernetesObject;
-  /** Only StatefulSets and Deployments have a stored form. */
-  readonly stored: LiveKubernetesObject | undefined;
 }
 
 const NO_MANUAL_CHANGES: ManualChanges = {
@@ -64,8 +64,8 @@ const NO_MANUAL_CHANGES: ManualChanges = {
 };
 
 /**
- * Finds the fields that were changed by hand, by comparing the running objects with those that the settings describe. A
- * stack that was never deployed has no such fields.
+ * Finds the fields that were changed and the objects that were deleted by hand, by comparing the running objects with
+ * those that the settings describe. A stack that was never deployed has neither.
  */
 export async function findManualChanges(
   previous: PreviousUpdate,
@@ -74,53 +74,54 @@ export async function findManualChanges(
   { stored = [], rolledOut }: EngineView = {},
 ): Promise<ManualChanges> {
   if (previous.applied === undefined) return NO_MANUAL_CHANGES;
+  const desired = listDesiredObjects(settings);
   let live: readonly LiveKubernetesObject[];
+  let missing: readonly DesiredObject[];
   try {
-    live = await list(settings);
+    const labelled = await list(settings);
+    const unlisted = await findUnlistedObjects(desired, labelled, stored);
+    [live, missing] = [[...labelled, ...unlisted.unlabelled], unlisted.missing];
   } catch (error) {
     return { ...NO_MANUAL_CHANGES, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
+  const stopped = listDeletedNodeSets(previous, settings, live);
   const extra = setsWithExtraNodes(previous, settings, live);
   const nodeSets = planPodChangesIfKnown(previous, settings, rolledOut) ?? [];
   // A StatefulSet may have the template of an interrupted deployment although none of its pods has.
   const templateChanges = (isUnfinished(previous) && planPodChangesIfKnown(previous, settings)) || nodeSets;
-  const desired = listDesiredObjects(settings);
+  const wasInterrupted = isInterrupted(previous);
   const found: ReturnType<typeof describeManualChange>[] = [];
   for (const object of pairObjects(desired, live, stored)) {
     const { kind, name } = object.desired;
     const nodeSet = nodeSets.find((set) => kind === "StatefulSet" && set.name === name);
     const isTemplateApplied = templateChanges.some((set) => set.name === nodeSet?.name && !set.restart);
-    const conflicts = findConflicts(object, isTemplateApplied, isUnfinished(previous));
+    const conflicts = findConflicts(object, { isTemplateApplied, isInterrupted: wasInterrupted });
     const outcome: ManualChangeOutcome = nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : "deferred";
+    const sizeOutcome = extra.has(name) ? "drained" : stopped.some((set) => set.name === name) ? "started" : outcome;
     for (const conflict of conflicts) {
-      const isDrained = kind === "StatefulSet" && extra.has(name) && conflict.path === "spec.replicas";
+      const isNodeCount = kind === "StatefulSet" && conflict.path === "spec.replicas";
       const subject = { ...toReference(object.desired), title: formatTitle(object.desired, desired, settings) };
-      found.push(describeManualChange(subject, conflict, isDrained ? "drained" : outcome));
+      found.push(describeManualChange(subject, conflict, isNodeCount ? sizeOutcome : outcome));
     }
   }
   return {
-    ...NO_MANUAL_CHANGES,
     changes: found.map(({ change }) => change),
     warnings: found.map(({ warning }) => warning),
+    missingObjects: missing.map(toReference),
+    missingObjectWarnings: missing.length === 0 ? [] : [missingObjectWarning(missing.map(toReference))],
     hasExtraNodes: extra.size > 0,
   };
 }
 
-const toReference = ({ kind, name, namespace }: DesiredObject): ObjectReference =>
-  namespace === undefined ? { kind, name } : { kind, name, namespace };
-
 function pairObjects(
   objects: readonly DesiredObject[],
-  ...forms: [live: readonly LiveKubernetesObject[], stored: readonly LiveKubernetesObject[]]
+  liveObjects: readonly LiveKubernetesObject[],
+  storedObjects: readonly LiveKubernetesObject[],
 ): ComparedObject[] {
-  const [liveByKey, storedByKey] = forms.map(
-    (form) =>
-      new Map(form.map((object) => [[object.kind, object.metadata?.namespace, object.metadata?.name].join(), object])),
-  );
+  const [liveByKey, storedByKey] = [indexObjects(liveObjects), indexObjects(storedObjects)];
   return objects.flatMap((desired) => {
-    const key = [desired.kind, desired.namespace, desired.name].join();
-    const live = liveByKey?.get(key);
-    return live ? [{ desired, live, stored: storedByKey?.get(key) }] : [];
+    const live = liveByKey.get(keyOfObject(desired));
+    return live ? [{ desired, live, stored: storedByKey.get(keyOfObject(desired)) }] : [];
   });
 }
 
@@ -135,35 +136,6 @@ function formatTitle(
   );
   return namespace !== undefined && isElsewhere ? `${kind} ${name} in namespace ${namespace}` : `${kind} ${name}`;
 }
-
-/**
- * @param isTemplateApplied whether an earlier deployment is known to have applied the desired pod template, so that
- * every difference from that template is a manual change
- * @param isInterrupted whether an interrupted deployment may have changed the object without storing it
- */
-function findConflicts(
-  { desired, live, stored }: ComparedObject,
-  isTemplateApplied: boolean,
-  isInterrupted: boolean,
-): FieldConflict[] {
-  const { manifest, ignoredPaths } = desired;
-  const owned = [...findFieldConflicts(live, manifest), ...(isTemplateApplied ? findCopiedFields(live, manifest) : [])];
-  const has = (object: unknown, path: string): boolean =>
-    !findMissingTemplateFields(object, manifest).some((missing) => isAtOrBelow(path, missing.path));
-  // A field that Pulumi sent but never saw was dropped by the API server. A refresh, however, deletes a removed field
-  // from the stored inputs too.
-  const wasRemoved = ({ path }: FieldConflict): boolean =>
-    isTemplateApplied
-      ? has(stored, path) || !has(getAtPath(stored, ["__inputs"]), path)
-      : has(stored, path) && !isInterrupted;
-  const removed = (stored ? findMissingTemplateFields(live, manifest) : [])
-    .filter(wasRemoved)
-    .filter(({ path }) => !owned.some((conflict) => isAtOrBelow(path, conflict.path)));
-  return [...owned, ...removed].filter(({ path }) => !ignoredPaths.some((ignored) => isAtOrBelow(path, ignored)));
-}
-
-const isAtOrBelow = (path: string, parent: string): boolean =>
-  path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
 
 /** Returns the Kafka StatefulSets that have more pods than both the previous and the new settings specify. */
 function setsWithExtraNodes(

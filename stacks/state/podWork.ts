@@ -6,7 +6,7 @@ import type { Settings } from "../../components/settings.ts";
 import { statefulSetOfPod } from "../../kafka/values/podNames.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
-import type { RolledOutTemplates } from "./livePods/sets.ts";
+import { listLiveStatefulSets, type RolledOutTemplates } from "./livePods/sets.ts";
 import type { LiveKubernetesObject } from "./manualEdits/objects.ts";
 import type { PreviousUpdate } from "./read.ts";
 import type { PodSetChange } from "./restartPlan.ts";
@@ -16,13 +16,21 @@ function toPodSetWork({ replicas: [existing], restart, interruption }: PodSetCha
   return { existing, restart: interruption === "undone" ? "reverted" : "changed" };
 }
 
+/** A StatefulSet of nodes that somebody has deleted or scaled down. */
+export interface StoppedNodeSet {
+  readonly name: string;
+  /** The number of pods that are left. The deployment creates the others again. */
+  readonly existing: number;
+  /** The number of pods that both the previous and the new settings specify. */
+  readonly expected: number;
+}
+
 /** What the deployment has found in the cluster. */
 interface LiveNodeSets {
   readonly rolledOut?: RolledOutTemplates | undefined;
-  /** Whether nodes were added or deleted by hand, so that every Job must run. */
+  /** Whether nodes were added or stopped by hand, so that every Job must run. */
   readonly mustRunJobs?: boolean;
-  /** The StatefulSets whose pods are all created again. */
-  readonly deletedSets?: readonly string[];
+  readonly deletedSets?: readonly StoppedNodeSet[];
 }
 
 /**
@@ -37,31 +45,35 @@ export function planPodWork(
   const changes = planPodChangesIfKnown(previous, settings, rolledOut);
   if (changes === undefined) return undefined;
   const sets = Object.fromEntries(
-    changes.map((change) => [
-      change.name,
-      { ...toPodSetWork(change), ...(deletedSets.includes(change.name) && { existing: 0 }) },
-    ]),
+    changes.map((change) => {
+      const work = toPodSetWork(change);
+      const { existing } = deletedSets.find(({ name }) => name === change.name) ?? work;
+      return [change.name, { ...work, existing }];
+    }),
   );
   return { isResumed: mustRunJobs || isUnfinished(previous), sets };
 }
 
 /**
- * Returns the StatefulSets of nodes that somebody has deleted together with their pods. Pulumi does not wait for the pods
- * when it creates a StatefulSet again, so the restart Job has to. If the Services are gone too, so are the Jobs.
+ * Returns the StatefulSets of nodes that somebody has scaled down, or deleted together with their pods. Pulumi does not
+ * wait for the pods that return, so the restart Job has to. If the Services are gone too, so are the Jobs.
  */
 export function listDeletedNodeSets(
   previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],
-): string[] {
+): StoppedNodeSet[] {
   const namesOf = (wanted: string): string[] =>
     live.flatMap(({ kind, metadata }) =>
       kind === wanted && !metadata?.deletionTimestamp ? (metadata?.name ?? []) : [],
     );
-  if (namesOf("Service").length === 0) return [];
+  const hasServices = namesOf("Service").length > 0;
   const found = new Set([...namesOf("StatefulSet"), ...namesOf("Pod").map(statefulSetOfPod)]);
-  const changes = planPodChangesIfKnown(previous, settings) ?? [];
-  return changes.flatMap(({ name, replicas: [before, after] }) =>
-    before > 0 && after > 0 && !found.has(name) ? name : [],
-  );
+  const sets = listLiveStatefulSets(live);
+  return (planPodChangesIfKnown(previous, settings) ?? []).flatMap(({ name, replicas }) => {
+    const manualSize = sets.find((set) => set.name === name)?.manualSize;
+    const existing = hasServices && !found.has(name) ? 0 : manualSize;
+    const expected = Math.min(...replicas);
+    return existing !== undefined && existing < expected ? [{ name, existing, expected }] : [];
+  });
 }

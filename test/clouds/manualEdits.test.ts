@@ -49,6 +49,7 @@ describe("a stack whose objects were edited with kubectl", () => {
       kafka: { replicas: 3, storage: { data: "10Gi" } },
       controllers: { mode: "dedicated", replicas: 1 },
       security: { mode: "scram-tls" },
+      clients: { namespaces: { "kafka-edits": {} } },
       verify: { enabled: false },
       deletionProtection: false,
     });
@@ -154,5 +155,38 @@ describe("a stack whose objects were edited with kubectl", () => {
       (await brokerUids()).filter((uid) => before.includes(uid)),
       [],
     );
+  });
+
+  it("lists a scale to zero and a removed label, and waits for the brokers that return", async () => {
+    await kubectl("scale", "sts/kafka", "deploy/kafka-disk-guard", "--replicas=0");
+    await kubectl("label", "role/kafka-rollout", "app.kubernetes.io/part-of-");
+    const plan = await stack.preview();
+    assert.deepEqual(
+      section(plan, UNDONE)
+        .filter((line) => !line.endsWith("annotations.note"))
+        .toSorted(),
+      [
+        "Deployment kafka-disk-guard: the deployment overwrites spec.replicas",
+        "Role kafka-rollout: the deployment restores metadata.labels.app.kubernetes.io/part-of",
+        "StatefulSet kafka: the deployment overwrites spec.replicas",
+      ],
+    );
+    assert.equal(runsNodeJobs(await stack.up()), true);
+    const sizes = await kubectl(
+      "get",
+      "sts/kafka",
+      "deploy/kafka-disk-guard",
+      "-o",
+      "jsonpath={.items[*].spec.replicas}",
+    );
+    assert.equal(sizes, "3 1");
+  });
+
+  it("recreates a deleted client ConfigMap in one deployment without --refresh", async () => {
+    const readData = (): Promise<string> => kubectl("get", "configmap/kafka-client", "-o", "jsonpath={.data}");
+    const before = await readData();
+    await kubectl("delete", "configmap/kafka-client");
+    await stack.up();
+    assert.equal(await readData(), before);
   });
 });

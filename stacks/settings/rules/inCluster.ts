@@ -37,6 +37,12 @@ export const MANUAL_CHANGE_RULES = [
     summary:
       "Each broker, controller and ZooKeeper pod should have the pod template of its StatefulSet. A deployment restarts pods only if its plan announces that, so use `restart --outdated` for the others.",
   },
+  {
+    id: "objects-missing",
+    severity: "warning",
+    summary:
+      "The cluster should have every object that Pulumi's state contains. `up` recreates a deleted object, but plain `pulumi up` does so only with `--refresh`.",
+  },
 ] as const;
 
 /** The rules that a deployment checks against its Kubernetes cluster, each with the highest severity that it reports. */

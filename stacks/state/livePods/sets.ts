@@ -4,6 +4,8 @@ import type { V1Pod, V1StatefulSetSpec, V1StatefulSetStatus } from "@kubernetes/
 import { NODE_ROLES, restartJobName } from "../../../components/rollout/names.ts";
 import { SHARED_SERVICES } from "../../../components/shared/services.ts";
 import { statefulSetOfPod } from "../../../kafka/values/podNames.ts";
+import { isProvider } from "../../apiServer/fieldConflicts.ts";
+import { getField } from "../../apiServer/fieldValues.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 
 export interface LiveStatefulSet {
@@ -12,6 +14,8 @@ export interface LiveStatefulSet {
   readonly status: V1StatefulSetStatus | undefined;
   /** Whether `status` describes the latest change of the StatefulSet. */
   readonly isObserved: boolean;
+  /** The number of replicas, if somebody other than the provider has set it. */
+  readonly manualSize: number | undefined;
   /** The list is empty if the account may not list pods. */
   readonly pods: readonly V1Pod[];
 }
@@ -31,6 +35,11 @@ function listPods(objects: readonly LiveKubernetesObject[]): V1Pod[] {
   return pods as V1Pod[];
 }
 
+function isScaledByHand({ metadata }: LiveKubernetesObject): boolean {
+  const entries = (metadata?.managedFields ?? []).filter(isProvider);
+  return entries.length > 0 && !entries.some(({ fieldsV1 }) => getField(getField(fieldsV1, "f:spec"), "f:replicas"));
+}
+
 export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): LiveStatefulSet[] {
   const sets: (LiveKubernetesObject & Partial<Pick<LiveStatefulSet, "spec" | "status">>)[] = objects.filter(
     ({ kind }) => kind === "StatefulSet",
@@ -38,7 +47,8 @@ export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): 
   return sets.map(({ spec, status, ...set }) => {
     const [name, generation] = [set.metadata?.name ?? "", set.metadata?.generation];
     const pods = listPods(objects).filter(({ metadata }) => statefulSetOfPod(metadata?.name ?? "") === name);
-    return { name, spec, status, pods, isObserved: status !== undefined && status.observedGeneration === generation };
+    const isObserved = status !== undefined && status.observedGeneration === generation;
+    return { name, spec, status, pods, isObserved, manualSize: isScaledByHand(set) ? spec?.replicas : undefined };
   });
 }
 
@@ -61,7 +71,7 @@ function findCommonTemplate(
 
 /**
  * Pulumi does not wait for the pods of Kafka's nodes, so its state cannot show whether they have restarted.
- * @param stored the workloads in Pulumi's state. Only ksqlDB is read from them, because a deployment restarts its pods
+ * @param stored the objects in Pulumi's state. Only ksqlDB is read from them, because a deployment restarts its pods
  * when the stored template differs.
  */
 export function readRolledOutTemplates(

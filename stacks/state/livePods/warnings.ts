@@ -12,12 +12,14 @@ import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
 import { planPodChangesIfKnown } from "../interruptedPods.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 import { RESTART_OUTDATED_COMMAND } from "../manualEdits/warnings.ts";
+import { listDeletedNodeSets } from "../podWork.ts";
 import type { PreviousUpdate } from "../read.ts";
 import { type LiveStatefulSet, listLiveStatefulSets } from "./sets.ts";
 
 const [, , PODS_OUTDATED] = MANUAL_CHANGE_RULES;
 /** A pod without a visible fault may only be restarting. */
 const DOWN_AFTER_MS = 60_000;
+const STOPPED_BY_HAND = "was stopped by a manual scale-down, and this deployment starts it again";
 
 const findPod = ({ pods }: LiveStatefulSet, name: string): V1Pod | undefined =>
   pods.find(({ metadata }) => metadata?.name === name);
@@ -69,15 +71,22 @@ function describeDownPod(set: LiveStatefulSet, name: string): string | undefined
 }
 
 /** Returns one warning that lists the pods that are down, or none. */
-export function formatDownPodWarnings(settings: Settings, live: readonly LiveKubernetesObject[]): string[] {
+export function formatDownPodWarnings(
+  settings: Settings,
+  live: readonly LiveKubernetesObject[],
+  previous: PreviousUpdate = {},
+): string[] {
+  const stopped = listDeletedNodeSets(previous, settings, live);
   const lines = listLiveStatefulSets(live)
     .filter(({ name, isObserved }) => isObserved && describePodSets(settings).some((set) => set.name === name))
-    .flatMap((set) =>
-      podNames(set.name, set.spec?.replicas).flatMap((name) => {
-        const condition = describeDownPod(set, name);
+    .flatMap((set) => {
+      const { replicas: size = 0 } = set.spec ?? {};
+      const { expected = size } = stopped.find(({ name }) => name === set.name) ?? {};
+      return podNames(set.name, expected).flatMap((name, ordinal) => {
+        const condition = ordinal < size ? describeDownPod(set, name) : STOPPED_BY_HAND;
         return condition === undefined ? [] : [`  ${name} ${condition}.`];
-      }),
-    );
+      });
+    });
   if (lines.length === 0) return [];
   const subject = lines.length === 1 ? "A pod is" : `${lines.length} pods are`;
   const title = `${subject} down, which can make a restart or the removal of brokers fail.`;

@@ -10,10 +10,24 @@ import { getField, isNested } from "../../apiServer/fieldValues.ts";
 import { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 import { componentSpecsForSettings } from "../../contents.ts";
 import { type PlatformLocation, resourceNamePrefix, type StackState } from "../read.ts";
+import type { ObjectReference } from "./types.ts";
 
 /** An object as the API server returns it. */
 export type LiveKubernetesObject = KubernetesObject & { readonly kind: string };
-export type LiveObjectLookup = (settings: Settings) => Promise<readonly LiveKubernetesObject[]>;
+
+export interface NameSearchResult {
+  /** The objects for which the API server has answered. Nothing is known about the others. */
+  readonly searched: readonly DesiredObject[];
+  /** It may also include objects that were not asked for. */
+  readonly found: readonly LiveKubernetesObject[];
+}
+
+/** The running objects that have the platform's label. */
+export interface LiveObjects extends ReadonlyArray<LiveKubernetesObject> {
+  /** Searches the same cluster regardless of labels. It is absent if the list does not come from a cluster. */
+  readonly findByName?: (objects: readonly DesiredObject[]) => Promise<NameSearchResult>;
+}
+export type LiveObjectLookup = (settings: Settings) => Promise<LiveObjects>;
 
 export interface DesiredObject {
   readonly kind: string;
@@ -27,6 +41,15 @@ export interface DesiredObject {
   };
   readonly ignoredPaths: readonly string[];
 }
+
+export const toReference = ({ kind, name, namespace }: DesiredObject): ObjectReference =>
+  namespace === undefined ? { kind, name } : { kind, name, namespace };
+
+export const keyOfObject = ({ kind, namespace, name }: DesiredObject): string => [kind, namespace, name].join();
+
+/** Returns the objects by {@link keyOfObject}. */
+export const indexObjects = (objects: readonly LiveKubernetesObject[]): ReadonlyMap<string, LiveKubernetesObject> =>
+  new Map(objects.map((object) => [[object.kind, object.metadata?.namespace, object.metadata?.name].join(), object]));
 
 /** Jobs are left out, because a deployment replaces a Job instead of updating it. */
 export const listDesiredObjects = (settings: Settings): DesiredObject[] =>
@@ -55,16 +78,14 @@ const secretKeys = (body: object): string[] =>
 
 const withoutValues = (keys: readonly string[]): object => Object.fromEntries(keys.map((key) => [key, deferred(key)]));
 
-/** Returns the platform's StatefulSets and Deployments as Pulumi last saw them. */
+/** Returns the platform's Kubernetes objects as Pulumi last saw them. They include the values of Secrets. */
 export const readStoredWorkloads = (
   { resources }: StackState,
   { name, urnStart }: PlatformLocation,
 ): LiveKubernetesObject[] =>
   Object.entries(resources)
     .filter(([urn]) => urn.startsWith(`${urnStart}kafka:index:`))
-    .filter(([urn]) =>
-      ["StatefulSet", "Deployment"].some((kind) => urn.includes(`:${kind}::${resourceNamePrefix(name)}`)),
-    )
+    .filter(([urn]) => /\$kubernetes:[^:$]+:\w+::(.*)/.exec(urn)?.[1]?.startsWith(resourceNamePrefix(name)))
     .map(([, { outputs = {} }]) => unwrapSecrets(outputs) as LiveKubernetesObject);
 
 function unwrapSecrets(stored: unknown): unknown {
@@ -86,41 +107,81 @@ const REQUIRED_KINDS: readonly string[] = [
 ];
 const PARALLEL_REQUESTS = 32;
 
+const LABEL_SELECTOR = Object.entries(platformPodSelector({}))
+  .map((label) => label.join("="))
+  .join();
+
+type Selector = { readonly labelSelector?: string; readonly fieldSelector?: string };
+/** The objects of one kind in one namespace, which a single request can list. */
+type ObjectGroup = readonly [DesiredObject, ...DesiredObject[]];
+
+const keyOfGroup = ({ kind, namespace }: DesiredObject): string => [kind, namespace].join();
+
+function groupObjects(objects: readonly DesiredObject[]): ObjectGroup[] {
+  const groups = new Map<string, [DesiredObject, ...DesiredObject[]]>();
+  for (const object of objects) {
+    const group = groups.get(keyOfGroup(object));
+    if (group === undefined) groups.set(keyOfGroup(object), [object]);
+    else group.push(object);
+  }
+  return [...groups.values()];
+}
+
 /** Lists the platform's running objects and pods, with one request for each kind and namespace. */
-export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) => {
-  const client = await loadKubernetesClient(settings.kubernetes);
-  const samples = new Map(
-    listDesiredObjects(settings).map((object) => [`${object.kind} ${object.namespace ?? ""}`, object]),
-  );
-  const list = async (sample: DesiredObject): Promise<LiveKubernetesObject[]> => {
+export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) =>
+  listLiveObjects(await loadKubernetesClient(settings.kubernetes), settings);
+
+export async function listLiveObjects(client: KubernetesClient, settings: Settings): Promise<LiveObjects> {
+  const unlistable = new Set<string>();
+  const isListable = (object: DesiredObject): boolean => !unlistable.has(keyOfGroup(object));
+  async function list(sample: DesiredObject, selector: Selector): Promise<LiveKubernetesObject[]> {
     try {
-      return (await listSimilarObjects(client, sample)).items.map((item) => ({ ...item, kind: sample.kind }));
+      const { items } = await listSimilarObjects(client, sample, selector);
+      return items.map((item) => ({ ...item, kind: sample.kind }));
     } catch (error) {
       // This deployment may be about to install the kind. Outside its own namespace, a deployer may have permissions
       // only for objects with certain names, and an account for previews may have none for Secrets and roles.
       const isRequired = sample.namespace === settings.namespace.name && REQUIRED_KINDS.includes(sample.kind);
       const code = getField(error, "code");
-      if (code === 404 || (code === 403 && !isRequired)) return [];
-      throw error;
+      if (code !== 404 && (code !== 403 || isRequired)) throw error;
+      unlistable.add(keyOfGroup(sample));
+      return [];
     }
-  };
+  }
+  async function listGroups(
+    objects: readonly DesiredObject[],
+    select: (group: ObjectGroup) => Selector,
+  ): Promise<LiveKubernetesObject[]> {
+    const waiting = groupObjects(objects);
+    const lists: LiveKubernetesObject[][] = [];
+    while (waiting.length > 0) {
+      const groups = waiting.splice(0, PARALLEL_REQUESTS);
+      lists.push(...(await Promise.all(groups.map((group) => list(group[0], select(group))))));
+    }
+    return lists.flat();
+  }
+  async function findByName(objects: readonly DesiredObject[]): Promise<NameSearchResult> {
+    // A field selector cannot specify several names.
+    const found = await listGroups(objects.filter(isListable), (group) =>
+      group.length === 1 ? { fieldSelector: `metadata.name=${group[0].name}` } : {},
+    );
+    return { searched: objects.filter(isListable), found };
+  }
   const manifest = { metadata: { labels: {} } };
   const pods = { kind: "Pod", name: "", namespace: settings.namespace.name, manifest, ignoredPaths: [] };
-  const waiting: DesiredObject[] = [...samples.values(), pods];
-  const objects: LiveKubernetesObject[] = [];
-  while (waiting.length > 0)
-    objects.push(...(await Promise.all(waiting.splice(0, PARALLEL_REQUESTS).map(list))).flat());
-  return objects;
-};
+  const labelled = await listGroups([...listDesiredObjects(settings), pods], () => ({ labelSelector: LABEL_SELECTOR }));
+  return Object.assign(labelled, { findByName });
+}
 
 type ObjectList = Promise<{ readonly items: readonly KubernetesObject[] }>;
 
-function listSimilarObjects(client: KubernetesClient, { kind, namespace = "", manifest }: DesiredObject): ObjectList {
+function listSimilarObjects(
+  client: KubernetesClient,
+  { kind, namespace = "", manifest }: DesiredObject,
+  selector: Selector,
+): ObjectList {
   const { batch, core, custom, metadata, policy, rbac } = client;
-  const labelSelector = Object.entries(platformPodSelector({}))
-    .map((label) => label.join("="))
-    .join();
-  const query = { namespace, labelSelector };
+  const query = { namespace, ...selector };
   // The typed methods drop the fields that they do not know, and rename the field `from` of a NetworkPolicy.
   const listAsJson = (apiVersion: string): ObjectList => {
     const [group = "", version = ""] = apiVersion.split("/");

@@ -1,11 +1,12 @@
 /** Writes the warnings about manual changes, and reads them back for the plan. */
 import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
+import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { type FieldConflict, isInPodTemplate } from "../../apiServer/fieldConflicts.ts";
 import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
 import type { ManualChange, ObjectReference } from "./types.ts";
 
-const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
+const [CHANGED_BY_HAND, NOT_CHECKED, , OBJECTS_MISSING] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
 export const RESTART_OUTDATED_COMMAND = `\`${commandLine("restart <stack> --outdated")}\``;
 const KEEPS_PODS = "but pods that have the change keep it";
@@ -13,17 +14,19 @@ const KEEPS_PODS = "but pods that have the change keep it";
 /**
  * What the deployment does to a manual change.
  * - `drained`: it removes the nodes that were added by hand.
+ * - `started`: it starts the nodes that were stopped by hand.
  * - `restarted`: it updates the nodes' StatefulSet and restarts the pods.
  * - `deferred`: it may update the nodes' StatefulSet, but restarts no pod.
  * - `unknown`: that depends on whether Pulumi updates the object.
  */
-export type ManualChangeOutcome = "drained" | "restarted" | "deferred" | "unknown";
+export type ManualChangeOutcome = "drained" | "started" | "restarted" | "deferred" | "unknown";
 
 const undoVerb = ({ found, wanted }: FieldConflict): ManualChange["effect"] =>
   wanted === undefined ? "removes" : found === undefined ? "restores" : "overwrites";
 
 function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): string {
   if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
+  if (outcome === "started") return "this deployment starts the stopped nodes again and waits for them";
   const pods =
     outcome === "deferred" ? `, ${KEEPS_PODS} until you run ${RESTART_OUTDATED_COMMAND}` : ", which restarts its pods";
   const isResumed = conflict.path === "spec.suspend" && conflict.wanted === false;
@@ -101,6 +104,22 @@ export const lookupFailedWarning = (reason: string): SettingsProblem => ({
   remedy:
     "check the kubeconfig and its context; until then, an update can undo a manual change without notice, or fail with a conflict",
 });
+
+export function missingObjectWarning(objects: readonly ObjectReference[]): SettingsProblem {
+  const titles = objects.map(({ kind, name, namespace }) =>
+    namespace === undefined ? `${kind} ${name}` : `${kind} ${name} in namespace ${namespace}`,
+  );
+  const pronoun = objects.length === 1 ? "it" : "them";
+  return {
+    rule: OBJECTS_MISSING.id,
+    severity: "warning",
+    message: `The cluster no longer has ${summarizeList(titles)}.`,
+    path: "kubernetes",
+    found: objects.length === 1 ? "a missing object" : `${objects.length} missing objects`,
+    expected: "every object in Pulumi's state",
+    remedy: `run \`pulumi up --refresh\`, which recreates ${pronoun}; without \`--refresh\`, an update of a missing object fails`,
+  };
+}
 
 /** A manual change that the deployment undoes if it updates the object. */
 export interface ReportedManualChange {

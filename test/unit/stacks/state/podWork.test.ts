@@ -65,7 +65,9 @@ describe("a StatefulSet that was deleted by hand", () => {
 
   it("has only new pods for the restart Job, which must wait for all of them", () => {
     assert.equal(
-      planPodWork(deployed(combined), settings(combined), { deletedSets: ["kafka"] })?.sets["kafka"]?.existing,
+      planPodWork(deployed(combined), settings(combined), {
+        deletedSets: listDeletedNodeSets(deployed(combined), settings(combined), [service]),
+      })?.sets["kafka"]?.existing,
       0,
     );
   });
@@ -74,6 +76,36 @@ describe("a StatefulSet that was deleted by hand", () => {
     assert.equal(isNoticed([service, ...all]), false);
     assert.equal(isNoticed([service, ...all.filter(({ kind }) => kind === "Pod")]), false);
     assert.equal(isNoticed([]), false);
+  });
+});
+
+describe("a StatefulSet that was scaled down by hand", () => {
+  function scaledTo(replicas: number, ownedSpec: object = { "f:template": {} }): LiveKubernetesObject[] {
+    const [set = assert.fail(), ...pods] = brokers(OLD, [OLD, OLD, OLD].slice(0, replicas));
+    const managedFields = [{ manager: "pulumi-kubernetes-1a", fieldsV1: { "f:spec": ownedSpec } }];
+    const scaled = { ...set, metadata: { name: "kafka", generation: 2, managedFields }, spec: { replicas } };
+    return [scaled, ...pods];
+  }
+  function existingPods(live: LiveKubernetesObject[], next = OLD): number | undefined {
+    const deletedSets = listDeletedNodeSets(deployed(OLD), settings(next), live);
+    return planPodWork(deployed(OLD), settings(next), { deletedSets })?.sets["kafka"]?.existing;
+  }
+
+  it("makes the restart Job wait for the pods that return", () => {
+    assert.deepEqual([existingPods(scaledTo(0)), existingPods(scaledTo(2), NEW)], [0, 2]);
+  });
+
+  it("has its stopped pods in the warning about pods that are down, but not the pods that the deployment adds", () => {
+    const [warning = ""] = formatDownPodWarnings(settings(heap("700m", 4)), scaledTo(1), deployed(OLD));
+    assert.match(
+      warning,
+      /^2 pods are down.*\n {2}kafka-1 was stopped by a manual scale-down.*\n {2}kafka-2 was stopped/,
+    );
+  });
+
+  it("is not reported if the provider has set the size, or if the stack file has followed", () => {
+    assert.deepEqual(listDeletedNodeSets(deployed(OLD), settings(OLD), scaledTo(2, { "f:replicas": {} })), []);
+    assert.deepEqual(listDeletedNodeSets(deployed(heap("700m", 4)), settings(OLD), scaledTo(3)), []);
   });
 });
 
@@ -184,7 +216,8 @@ describe("the plan's warnings about pods", () => {
   });
 
   it("name a pod that is unschedulable, missing or not Ready for long, but not a pod that is starting", () => {
-    const down = (live: LiveKubernetesObject[]): string => formatDownPodWarnings(settings(OLD), live).join();
+    const down = (live: LiveKubernetesObject[]): string =>
+      formatDownPodWarnings(settings(OLD), live, deployed(OLD)).join();
     const withCondition = (condition: object): string =>
       down(brokers(OLD, [OLD, OLD, OLD], { conditions: [{ status: "False", ...condition }] }));
     assert.match(
