@@ -100,4 +100,26 @@ describe("a plan as a contract", function () {
     assert.ok(steps.some(({ op, name }) => op === "create" && name === "topics-reconcile"));
     assert.ok(await exists("refunds"));
   });
+
+  it("ends a failed deployment with the losses that have and have not happened", async () => {
+    const deletion = "scratch: deleted, with all its records";
+    const retention = "orders: retention.ms 2d → 1d: older records are deleted";
+    platform.keep({
+      allowDataLoss: [deletion, retention],
+      ...topics({ scratch: { state: "absent" }, orders: { retention: "1d" } }),
+    });
+    const plan = await platform.preview();
+    // The reconcile Job fails because of the first change, so only Kafka shows that the topic is gone.
+    await keepDays("orders", 30);
+    await withAdmin(platform.client, (admin) => admin.deleteTopics({ topics: ["scratch"] }));
+    await assert.rejects(platform.up({}, { plan, dataLoss: "allow" }), ({ message }: Error) => {
+      assert.deepEqual(message.trimEnd().split("\n").slice(-3), [
+        "Planned losses of data:",
+        `  done:     ${deletion}`,
+        `  not done: ${retention}`,
+      ]);
+      return true;
+    });
+    assert.equal(await keptDays("orders"), 30);
+  });
 });
