@@ -3,16 +3,43 @@
 # The output `fingerprint` is set only if there is something to apply.
 set -euo pipefail
 
+review="$RUNNER_TEMP/review.json"
 plan="$RUNNER_TEMP/plan.md"
+
+# Prints the field $1 of the review. It fails unless the field has the type $2, so that a missing field never counts as "no loss".
+read_field() {
+  # shellcheck disable=SC2016
+  node -e '
+    const [file, name, type] = process.argv.slice(1);
+    const value = require(file)[name];
+    if (typeof value === type && value !== "") {
+      process.stdout.write(String(value));
+    } else {
+      const remedy = "Run `kafka-platform init <stack> --workflows` to check that the workflows match the installed package.";
+      console.error(`::error::The preview has no valid field "${name}": found ${JSON.stringify(value)}, expected a ${type}. ${remedy}`);
+      process.exitCode = 1;
+    }' "$review" "$1" "$2"
+}
+
+status=0
+bash .github/scripts/kafka-platform.sh preview "$STACK" --markdown --json > "$review" || status=$?
+# A refused preview fails too, but prints a review that belongs in the summary.
+[[ $status == 0 || -s $review ]] || exit "$status"
 # The log gets the plan too, because GitHub drops a summary of more than 1 MiB.
-bash .github/scripts/kafka-platform.sh preview "$STACK" --markdown | tee -a "$GITHUB_STEP_SUMMARY" "$plan"
-# Only the third line counts, because later lines quote settings, which could imitate it.
-# shellcheck disable=SC2016
-fingerprint=$(sed -n '3s/^Fingerprint: `\([A-Za-z0-9._-]*\)`$/\1/p' "$plan")
-[[ -n $fingerprint ]] || exit 0
+read_field markdown string | tee -a "$GITHUB_STEP_SUMMARY" "$plan"
+[[ $status == 0 ]] || exit "$status"
+
+outcome=$(read_field outcome string)
+[[ $outcome != unchanged ]] || exit 0
+if [[ $outcome != changes ]]; then
+  echo "::error::The preview's outcome is \"$outcome\", expected \"changes\" or \"unchanged\". Read the plan in the summary."
+  exit 1
+fi
+fingerprint=$(read_field fingerprint string)
+loses_data=$(read_field losesData boolean)
 
 # `up` would reject this plan too, but only after the reviewers have approved it.
-if [[ $(head -n 1 "$plan") == *", with data loss" && ${ALLOW_DATA_LOSS:-} != true ]]; then
+if [[ $loses_data == true && ${ALLOW_DATA_LOSS:-} != true ]]; then
   remedy="The plan deletes data, so it was not applied. To apply it, run: gh workflow run apply.yml -f allow-data-loss=true"
   printf '\n⚠️ **%s**\n' "$remedy" >> "$GITHUB_STEP_SUMMARY"
   echo "::error::$remedy"

@@ -19,10 +19,14 @@ import {
 const REFRESH_OPTION = new Option("--refresh", "read every resource from the cluster first");
 const EXPECT_NO_CHANGES_OPTION = new Option("--expect-no-changes", "exit with 4 if anything would change");
 const CLUSTER_IS_GONE_OPTION = new Option("--cluster-is-gone", "continue although none of the stack's objects exists");
+const MARKDOWN_OPTION = new Option("--markdown", "print the result as Markdown, for a comment on a pull request");
 
 const preview: CommandDefinition = {
   name: "preview",
   summary: "Show what would change, and who is affected",
+  details:
+    "With both `--markdown` and `--json`, the command prints JSON with the fields `outcome`, `losesData`, " +
+    "`fingerprint` and `markdown`.",
   stack: {},
   options: [
     SET_OPTION,
@@ -37,7 +41,7 @@ const preview: CommandDefinition = {
     LOOKUP_SECONDS_OPTION,
     PARALLEL_OPTION,
     VERBOSE_OPTION,
-    new Option("--markdown", "print the result as Markdown, for a comment on a pull request").conflicts("json"),
+    MARKDOWN_OPTION,
     JSON_OPTION,
     ...CLUSTER_OPTIONS,
   ],
@@ -128,6 +132,16 @@ const cancel: CommandDefinition = {
   load: async () => (await import("../commands/engine/state.ts")).runCancel,
 };
 
-export const PULUMI_VERBS = [preview, up, refresh, destroy, outputs, cancel];
+export const DEPLOY: CommandSection = { title: "Deploy", commands: [preview, up, refresh, destroy, outputs, cancel] };
 
-export const DEPLOY: CommandSection = { title: "Deploy", commands: PULUMI_VERBS };
+/** The released form `deploy preview` rejects `--markdown` together with `--json`. */
+const releasedPreview: CommandDefinition = {
+  ...preview,
+  details: "In this form, `--markdown` cannot be combined with `--json`.",
+  options: (preview.options ?? []).map((option) =>
+    option === MARKDOWN_OPTION ? new Option(option.flags, option.description).conflicts("json") : option,
+  ),
+};
+
+/** The same commands, as the hidden group `deploy` offers them. */
+export const PULUMI_VERBS = [releasedPreview, up, refresh, destroy, outputs, cancel];

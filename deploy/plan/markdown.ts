@@ -18,7 +18,8 @@ const comesLast = ({ kind, title }: PlanPart): boolean =>
  */
 export function reviewMarkdown({ stack, outcome, parts, affected, fingerprint, losesData }: Review): string {
   const waits = parts.some((part) => part.title === PART_TITLES.pending) ? "; a restart waits for its window" : "";
-  const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}${waits}`;
+  // Users have copies of the released plan.sh, which finds a loss only at the end of the title, and the fingerprint in line 3.
+  const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : waits}`;
   const approval = outcome === "changes" && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
   const clients = affectedMarkdown(affected);
   const complete = parts.filter(isNeverCut);

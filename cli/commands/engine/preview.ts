@@ -7,6 +7,7 @@ import { reviewMarkdown } from "../../../deploy/plan/markdown.ts";
 import { losses } from "../../../deploy/plan/notices.ts";
 import { review } from "../../../deploy/plan/review.ts";
 import { withOverriddenSettings } from "../../../deploy/settingsOverrides.ts";
+import { UsageError } from "../../../deploy/usageError.ts";
 import { NOW_ENV, WHILE_PAUSED_ENV } from "../../../stacks/maintenance/switches.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { EXIT_CODES } from "../../parser/exitCodes.ts";
@@ -49,6 +50,8 @@ async function selectClusterForRelease(input: PreviewInput): Promise<string[]> {
 
 async function runReleasePreview(release: string, input: PreviewInput): Promise<void> {
   const { stack, set, refresh, expectNoChanges, parallel, markdown, json } = input;
+  if (markdown && json)
+    throw new UsageError("--release accepts either --markdown or --json, but found both. Remove one of them.");
   // Checks that the stack file exists before starting an install that takes a minute.
   requireStackFile(stack);
   // Earlier releases have neither --verbose nor --lookup-seconds, so those are not passed on.
@@ -77,7 +80,8 @@ async function printPreview(input: PreviewInput, options: operations.DeployOptio
   const { stack } = input;
   if (input.markdown) {
     const result = await review(stack, options);
-    process.stdout.write(reviewMarkdown(result));
+    const markdown = reviewMarkdown(result);
+    printResult({ ...result, markdown }, markdown.trimEnd(), input);
     if (result.outcome === "refused") process.exitCode = EXIT_CODES.refused;
     return;
   }

@@ -16,6 +16,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { parse } from "yaml";
 import { type Review, reviewMarkdown } from "../../../deploy/index.ts";
+import { PART_TITLES } from "../../../deploy/plan/planParts.ts";
 import { describeOnLinux } from "../../support/linuxOnly.ts";
 import { projectPath } from "../../support/paths.ts";
 
@@ -160,6 +161,10 @@ describeOnLinux("the workflows' scripts", () => {
   const REFUSAL: Review = { ...PLAN, outcome: "refused" };
   const PACKAGE_COMMAND = "node_modules/.bin/kafka-platform";
 
+  /** Returns what `preview --markdown --json` prints, with some fields replaced. */
+  const toJson = (review: Review, fields: object = {}): string =>
+    JSON.stringify({ ...review, markdown: reviewMarkdown(review), ...fields });
+
   /** Runs a step's script as GitHub does, in a project whose only program is `command`. */
   function run(
     step: Step | undefined,
@@ -172,7 +177,8 @@ describeOnLinux("the workflows' scripts", () => {
     const gh =
       '[ -z "$OFFLINE" ] || exit 1; case "$*" in *--method*) echo "$4 $5" > sent ;; */pulls*) echo 7 ;; *) printf %s "$FOUND"; printf %s "$HEADING" > heading ;; esac';
     const platform = `require("fs").writeFileSync("words", process.argv.slice(2).join(" "));
-      process.stdout.write(require("fs").readFileSync("printed")); process.exitCode = ${review?.outcome === "refused" ? 3 : 0};`;
+      const printed = process.argv.includes("--json") ? process.env.PRINTED_JSON ?? require("fs").readFileSync("printed.json") : require("fs").readFileSync("printed");
+      process.stdout.write(printed); process.exitCode = process.env.EXIT_CODE ?? ${review?.outcome === "refused" ? 3 : 0};`;
     const programs = {
       gh: `#!/bin/sh\n${gh}\n`,
       [command]: `#!/usr/bin/env node\n${command.endsWith(".mjs") ? "const require = process.getBuiltinModule;" : ""}${platform}`,
@@ -182,7 +188,10 @@ describeOnLinux("the workflows' scripts", () => {
       writeFileSync(join(dir, name), text, { mode: 0o755 });
     }
     symlinkSync(GITHUB, join(dir, ".github"));
-    if (review) writeFileSync(join(dir, "printed"), reviewMarkdown(review));
+    if (review) {
+      writeFileSync(join(dir, "printed"), reviewMarkdown(review));
+      writeFileSync(join(dir, "printed.json"), toJson(review));
+    }
     const env = {
       ...Object.fromEntries(
         ["WORKFLOW", "SERVER_URL", "REPOSITORY", "RUN_ID", "SHA", "OUTPUT", "STEP_SUMMARY"].map((name) => [
@@ -255,7 +264,7 @@ describeOnLinux("the workflows' scripts", () => {
 
   it("pass the fingerprint on, and tell the reviewer whether this stack's comment showed it", () => {
     const same = run(plan, PLAN, { FOUND: "42" });
-    assert.equal(same.output, "fingerprint=1.a-b.c_d\n");
+    assert.deepEqual([same.words, same.output], ["preview a/b/prod --markdown --json", "fingerprint=1.a-b.c_d\n"]);
     assert.match(same.summary, /### prod: changes.*Pull request #7 showed the same fingerprint/s);
     assert.match(run(plan, PLAN).summary, /No pull request showed this plan/);
     const isFound = (review: Review, stack: string): boolean =>
@@ -277,6 +286,50 @@ describeOnLinux("the workflows' scripts", () => {
   it("pass nothing on if there is nothing to apply", () => {
     const [unchanged, refused] = [run(plan, { ...PLAN, outcome: "unchanged" }), run(plan, REFUSAL)];
     assert.deepEqual([unchanged.status, unchanged.output, refused.status, refused.output], [0, "", 3, ""]);
+    assert.equal(refused.summary, reviewMarkdown(REFUSAL));
+  });
+
+  it("decide from the fields of the preview, whatever its Markdown says", () => {
+    const decide = (fields: object) => {
+      const { status, output } = run(plan, PLAN, { PRINTED_JSON: toJson(PLAN, fields) });
+      return [status, output];
+    };
+    assert.deepEqual(decide({ losesData: true }), [3, ""]);
+    const markdown = "### prod: changes, with data loss\n\nFingerprint: `other`\n";
+    assert.deepEqual(decide({ markdown }), [0, "fingerprint=1.a-b.c_d\n"]);
+  });
+
+  for (const [field, value] of [
+    ["losesData", undefined],
+    ["losesData", "false"],
+    ["outcome", undefined],
+    ["outcome", "refused"],
+    ["fingerprint", undefined],
+    ["fingerprint", ""],
+    ["markdown", undefined],
+  ] as const) {
+    it(`fail if the preview's ${field} is ${JSON.stringify(value)}, even if a loss is allowed`, () => {
+      const variables = { PRINTED_JSON: toJson(PLAN, { [field]: value }), ALLOW_DATA_LOSS: "true" };
+      const { status, output, log } = run(plan, PLAN, variables);
+      assert.deepEqual([status, output], [1, ""]);
+      assert.match(log, new RegExp(`^::error::.*${field}`, "m"));
+    });
+  }
+
+  it("fail if the preview prints nothing, and keep the exit code of a failed preview", () => {
+    const results = ["0", "6"].map((code) => run(plan, PLAN, { PRINTED_JSON: "", EXIT_CODE: code }));
+    assert.deepEqual(
+      results.flatMap(({ status, output }) => [status, output]),
+      [1, "", 6, ""],
+    );
+  });
+
+  it("of earlier releases find a loss at the end of the title, even if a restart waits for its window", () => {
+    const parts = [{ kind: "change", title: PART_TITLES.pending, lines: ["kafka-0 restarts"] }] as const;
+    assert.deepEqual(
+      [true, false].map((losesData) => reviewMarkdown({ ...PLAN, parts, losesData }).split("\n")[0]),
+      ["### prod: changes, with data loss", "### prod: changes; a restart waits for its window"],
+    );
   });
 
   it("delete data only if the run allows it, and stop before anybody is asked to approve", () => {
