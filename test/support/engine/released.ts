@@ -9,7 +9,7 @@ import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../paths.ts";
 
 /** The released commits, oldest first. Their stacks must keep working with every later version of the program. */
-export const RELEASES = ["dfaa90f", "740816e", "12e4443", "7152b08", "68ae1e10"] as const;
+export const RELEASES = ["dfaa90f", "740816e", "12e4443", "7152b08", "68ae1e10", "b945fad7"] as const;
 
 export interface ReleasedProgram {
   readonly folder: string;

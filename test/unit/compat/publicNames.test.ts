@@ -17,21 +17,31 @@ const RELEASED_INPUTS = [
   ["68ae1e10", "apply.yml", "workflow_dispatch", { "allow-data-loss": "boolean" }],
   ["68ae1e10", "apply-stack.yml", "workflow_call", { stack: "string", "allow-data-loss": "boolean" }],
   ["68ae1e10", "preview-stack.yml", "workflow_call", { stack: "string", environment: "string" }],
+  ["b945fad7", "apply.yml", "workflow_dispatch", { "allow-data-loss": "boolean", "confirm-replace": "boolean" }],
+  [
+    "b945fad7",
+    "apply-stack.yml",
+    "workflow_call",
+    { stack: "string", "allow-data-loss": "boolean", "confirm-replace": "boolean" },
+  ],
+  ["b945fad7", "preview-stack.yml", "workflow_call", { stack: "string", environment: "string" }],
 ] as const;
 
 const read = (file: string): string => readFileSync(projectPath(file), "utf8");
 
-describe("the names of 68ae1e10", () => {
-  it("are all still exports, npm scripts, commands or options", () => {
-    const current = listPublicNames();
-    const groups = [...read("test/released/names-68ae1e10.txt").matchAll(/^([^#].*): (.*)$/gm)];
-    assert.ok(groups.length > 50);
-    const missing = groups.flatMap(([, owner = "", names = ""]) =>
-      names.split(" ").flatMap((name) => (current.get(owner)?.includes(name) ? [] : `${owner}: ${name}`)),
-    );
-    assert.deepEqual(missing, []);
+for (const commit of ["68ae1e10", "b945fad7"]) {
+  describe(`the names of ${commit}`, () => {
+    it("are all still exports, npm scripts, commands or options", () => {
+      const current = listPublicNames();
+      const groups = [...read(`test/released/names-${commit}.txt`).matchAll(/^([^#].*): (.*)$/gm)];
+      assert.ok(groups.length > 50);
+      const missing = groups.flatMap(([, owner = "", names = ""]) =>
+        names.split(" ").flatMap((name) => (current.get(owner)?.includes(name) ? [] : `${owner}: ${name}`)),
+      );
+      assert.deepEqual(missing, []);
+    });
   });
-});
+}
 
 describe("the released workflow inputs", () => {
   for (const [commit, file, trigger, passed] of RELEASED_INPUTS) {
