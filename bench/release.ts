@@ -1,4 +1,4 @@
-/** Provides the release that the benchmarks run beside this checkout, and runs the command of either as a user does. */
+/** Provides the releases that the benchmarks run beside this checkout, and runs the command of a checkout as a user does. */
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
@@ -6,9 +6,16 @@ import { pathToFileURL } from "node:url";
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
 import { checkOutRelease } from "../test/support/engine/released.ts";
 
+export interface Release {
+  readonly version: string;
+  readonly commit: string;
+}
+
 /** The goals were set against this release, so it does not follow the list of releases. */
-export const BASELINE_RELEASE = { version: "0.5.0", commit: "68ae1e10" } as const;
+export const BASELINE_RELEASE: Release = { version: "0.5.0", commit: "68ae1e10" };
 export const RELEASE_NAME = `release ${BASELINE_RELEASE.version}`;
+/** The goals of `edit` and `preview` were set against this release instead. */
+export const DEPLOYMENT_BASELINE: Release = { version: "0.6.0", commit: "b945fad7" };
 
 export interface Checkout {
   readonly name: string;
@@ -32,11 +39,14 @@ function copyPackages(target: string): void {
   rmSync(join(target, ".cache"), { recursive: true, force: true });
 }
 
-export async function withBaselineRelease<T>(work: (release: Checkout) => Promise<T>): Promise<T> {
-  const release = await checkOutRelease(BASELINE_RELEASE.commit);
+export async function withBaselineRelease<T>(
+  work: (release: Checkout) => Promise<T>,
+  { version, commit }: Release = BASELINE_RELEASE,
+): Promise<T> {
+  const release = await checkOutRelease(commit);
   try {
     copyPackages(join(release.folder, "node_modules"));
-    return await work({ name: RELEASE_NAME, folder: release.folder });
+    return await work({ name: `release ${version}`, folder: release.folder });
   } finally {
     release.remove();
   }

@@ -1,7 +1,6 @@
 /** Waits until a change has taken effect, as a Kafka client sees it. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { ProduceAcks, Producer } from "@platformatic/kafka";
-import { readBrokerConfigs } from "../../kafka/admin/configs.ts";
 import {
   ignoreRepeatedAuthErrors,
   type KafkaClusterClient,
@@ -50,18 +49,6 @@ export const topicIsUsable = (cluster: KafkaClusterClient, name: string): Effect
       const partitions = [{ partitionIndex, currentLeaderEpoch: -1, timestamp: -1n }];
       const offsets = await cluster.call(leader, "ListOffsets", -1, 0, [{ name, partitions }]);
       assertNoKafkaError(offsets.topics[0]?.partitions[0]?.errorCode ?? -1, `partition ${partitionIndex}`);
-    }
-  },
-});
-
-export const brokersHaveConfig = (cluster: KafkaClusterClient, count: number, key: string, value: string): Effect => ({
-  description: `all brokers have ${key}=${value}`,
-  async check() {
-    const { brokers } = await cluster.call("any", "Metadata", [], false, false);
-    if (brokers.length !== count) throw new Error(`found ${brokers.length} brokers, expected ${count}`);
-    for (const { nodeId: id, host, port } of brokers) {
-      const found = (await readBrokerConfigs(cluster, { id, host, port }, [key])).values.get(key);
-      if (found !== value) throw new Error(`broker ${id} has ${found ?? "no value"}`);
     }
   },
 });

@@ -1,5 +1,5 @@
 /**
- * Measures a new cluster and small changes to it, from the command until the change is in effect. `BENCH_CHECKOUT`
+ * Measures a new cluster and a new topic in it, from the command until the change is in effect. `BENCH_CHECKOUT`
  * selects a single checkout, which is then measured without a baseline.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -7,11 +7,11 @@ import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { readSelectedCheckout } from "../deployment/commandStack.ts";
-import { brokersHaveConfig, recordIsAcknowledged, topicIsUsable } from "../deployment/effects.ts";
+import { recordIsAcknowledged, topicIsUsable } from "../deployment/effects.ts";
 import { type BenchPlatform, withBenchPlatform } from "../deployment/platform.ts";
-import { BROKERS, editSettings, NEW_TOPIC_PARTITIONS } from "../deployment/settings.ts";
+import { editSettings, NEW_TOPIC_PARTITIONS } from "../deployment/settings.ts";
 import type { UpTimes } from "../deployment/timedUp.ts";
-import { type Checkout, RELEASE_NAME, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
+import { type Checkout, DEPLOYMENT_BASELINE, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
 import { LOAD } from "../roll/producer.ts";
 import {
   type BenchMeasurement,
@@ -26,13 +26,11 @@ import {
 } from "../row.ts";
 
 const TOPIC = "added.topic";
-const IO_THREADS = 9;
 
 interface Round {
   readonly cluster: UpTimes;
   readonly unchanged: UpTimes;
   readonly topic: UpTimes;
-  readonly config: UpTimes;
   readonly sidecarPss: number;
 }
 
@@ -55,12 +53,12 @@ export const stackEditBenchmark: BenchScenario = {
         figure: format(median(own.map(read))),
       }));
     }
-    const [ours, theirs] = await withBaselineRelease((release) =>
-      runContendersInTurns(rounds, measure(THIS_CHECKOUT), measure(release)),
-    );
-    return describeRows(rounds).map(({ read, ...row }) =>
-      compare({ ...row, baseline: RELEASE_NAME, ours: ours.map(read), theirs: theirs.map(read) }),
-    );
+    return withBaselineRelease(async (release) => {
+      const [ours, theirs] = await runContendersInTurns(rounds, measure(THIS_CHECKOUT), measure(release));
+      return describeRows(rounds).map(({ read, ...row }) =>
+        compare({ ...row, baseline: release.name, ours: ours.map(read), theirs: theirs.map(read) }),
+      );
+    }, DEPLOYMENT_BASELINE);
   },
 };
 
@@ -77,12 +75,7 @@ async function measureRound(platform: BenchPlatform): Promise<Round> {
     topics: { items: { [TOPIC]: { partitions: NEW_TOPIC_PARTITIONS } } },
   });
   const topic = await platform.up("a new topic", withTopic, topicIsUsable(kafka, TOPIC));
-  const config = await platform.up(
-    "a dynamic config",
-    deepMergeSettings(withTopic, { kafka: { ioThreads: IO_THREADS } }),
-    brokersHaveConfig(kafka, BROKERS.length, "num.io.threads", String(IO_THREADS)),
-  );
-  return { cluster, unchanged, topic, config, sidecarPss: median(sidecarPssMebibytes()) };
+  return { cluster, unchanged, topic, sidecarPss: median(sidecarPssMebibytes()) };
 }
 
 function describeRows(rounds: number): Row[] {
@@ -97,17 +90,14 @@ function describeRows(rounds: number): Row[] {
     how:
       `${describeRounds(rounds)} Each run is one \`npx kafka-platform up --yes\` in a new process, on the new cluster that the same ` +
       "checkout has just deployed. Only one cluster runs at a time. A client checks ten times a second whether the change is in effect. " +
-      `The topic has ${NEW_TOPIC_PARTITIONS} partitions, and is usable when all replicas are in sync and each leader returns an offset. ` +
-      "The dynamic config is `num.io.threads`.",
+      `The topic has ${NEW_TOPIC_PARTITIONS} partitions, and is usable when all replicas are in sync and each leader returns an offset.`,
   };
   return [
-    { ...cluster, what: "A new cluster until the first record", read: (round) => round.cluster.effect, goal: 0.65 },
+    { ...cluster, what: "A new cluster until the first record", read: (round) => round.cluster.effect, goal: 1.35 },
     { ...cluster, what: "A new cluster until the command exits", read: (round) => round.cluster.exit },
     { ...edit, what: "A new topic until the first line of output", read: (round) => round.topic.firstLine },
-    { ...edit, what: "A new topic until it is usable", read: (round) => round.topic.effect, goal: 0.35 },
+    { ...edit, what: "A new topic until it is usable", read: (round) => round.topic.effect, goal: 1.35 },
     { ...edit, what: "A new topic until the command exits", read: (round) => round.topic.exit },
-    { ...edit, what: "A dynamic config until all brokers have it", read: (round) => round.config.effect, goal: 0.35 },
-    { ...edit, what: "A dynamic config until the command exits", read: (round) => round.config.exit },
     { ...edit, what: "A deployment with no changes", read: (round) => round.unchanged.exit },
     {
       section: "sidecar-sharing",

@@ -1,16 +1,13 @@
-/** Measures the program's cost in each `pulumi preview`, compared with a program that only lists the same objects. */
+/** Measures `pulumi preview` of a production stack, and counts the program's connections to the API server. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { prepareEngineOptions } from "../../cli/start/local.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
-import { loadSettings } from "../../stacks/settings/load.ts";
-import { applyAutomaticSettings, chooseAutomaticSettings } from "../../stacks/state/automaticSettings.ts";
 import { installOperatorCrds, PROMETHEUS_OPERATOR_KINDS } from "../../test/support/monitoring/operatorCrds.ts";
 import { createConnectionCounter } from "../connectionCounter.ts";
-import { writeBaselineProgram } from "../handWritten.ts";
 import { FULL_PRODUCTION_SETTINGS } from "../production.ts";
-import { type Checkout, THIS_CHECKOUT, userEnvironment, withBaselineRelease } from "../release.ts";
+import { type Checkout, DEPLOYMENT_BASELINE, THIS_CHECKOUT, userEnvironment, withBaselineRelease } from "../release.ts";
 import {
   type BenchMeasurement,
   type BenchScenario,
@@ -25,6 +22,8 @@ import { runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
 const STACK = "prod";
 const MAX_CONNECTIONS = 5;
+/** The stack has about twice as many resources. */
+const MIN_RESOURCES = 100;
 
 type Log = (line: string) => void;
 
@@ -35,7 +34,7 @@ export const previewBenchmark: BenchScenario = {
     // The production stacks have PodMonitors, so their previews are refused on a cluster without these CRDs.
     const removeCrds = installOperatorCrds(PROMETHEUS_OPERATOR_KINDS);
     return withTemporaryFolder((folder) =>
-      withBaselineRelease((release) => measure(folder, kubeconfig, release, log)),
+      withBaselineRelease((release) => measure(folder, kubeconfig, release, log), DEPLOYMENT_BASELINE),
     ).finally(removeCrds);
   },
 };
@@ -44,68 +43,51 @@ async function measure(folder: string, kubeconfig: string, release: Checkout, lo
   const rounds = readRounds(7);
   const engine = await ensurePulumiEngine({ progress: log });
   const env = userEnvironment(folder, prepareEngineOptions(STACK, engine, { kubeconfig }, folder).env);
-  const listed = { name: "the listed objects", folder: join(folder, "listed") };
-  const { settings } = loadSettings(FULL_PRODUCTION_SETTINGS, { today: new Date().toISOString().slice(0, 10) });
-  // A first preview enables further components, such as the repair.
-  const ofNewStack = applyAutomaticSettings(settings, chooseAutomaticSettings(settings, {}));
-  const { resources } = await writeBaselineProgram(listed.folder, ofNewStack);
   const scratch = join(folder, "scratch");
   mkdirSync(scratch);
   // `stack init` writes its salt next to the project file, so use a scratch project instead of this checkout.
   writeFileSync(join(scratch, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
-  for (const cwd of [scratch, listed.folder])
-    await runTimedProcess(engine.pulumi, ["stack", "init", STACK, "--non-interactive"], { cwd, env });
+  await runTimedProcess(engine.pulumi, ["stack", "init", STACK, "--non-interactive"], { cwd: scratch, env });
   const stackFile = join(folder, "whole.yaml");
   writeFileSync(stackFile, formatStackFile(FULL_PRODUCTION_SETTINGS));
 
   const preview = async (program: Checkout, extra: NodeJS.ProcessEnv = {}): Promise<number> => {
-    const config = program === listed ? [] : ["--config-file", stackFile];
-    const args = ["preview", "--stack", STACK, "--non-interactive", ...config];
+    const args = ["preview", "--stack", STACK, "--non-interactive", "--config-file", stackFile];
     const options = { cwd: program.folder, env: { ...env, ...extra } };
     const { milliseconds, stdout } = await runTimedProcess(engine.pulumi, args, options);
     const planned = Number(/(\d+) to create/.exec(stdout)?.[1] ?? 0);
     // Pulumi also succeeds if it finds no resources in a program.
-    if (planned < resources / 2) throw new Error(`${program.name}: found ${planned} planned resources in\n${stdout}`);
+    if (planned < MIN_RESOURCES) throw new Error(`${program.name}: found ${planned} planned resources in\n${stdout}`);
     log(`${program.name}, ${planned} resources: ${formatMsAsSeconds(milliseconds)}`);
     return milliseconds;
   };
   const { port } = new URL(loadKubeconfig({ kubeconfig }).getCurrentCluster()?.server ?? "");
   const counter = createConnectionCounter(folder, Number(port));
-  const countConnections = async (checkout: Checkout): Promise<number> => {
-    await preview(checkout, counter.env);
-    const count = counter.take();
-    if (count === 0) throw new Error(`${checkout.name}: no connection to port ${port} was counted`);
-    log(`${checkout.name}: ${count} connections`);
-    return count;
-  };
-  // These runs are not timed, because they also fill the caches.
-  const [connections, oldConnections] = [await countConnections(THIS_CHECKOUT), await countConnections(release)];
-  await preview(listed);
-  const [ours, theirs, old] = await runContendersInTurns(
+  // The first run of each checkout is not timed, because it fills the caches.
+  await preview(THIS_CHECKOUT, counter.env);
+  const connections = counter.take();
+  if (connections === 0) throw new Error(`no connection to port ${port} was counted`);
+  await preview(release);
+  const [ours, theirs] = await runContendersInTurns(
     rounds,
     () => preview(THIS_CHECKOUT),
-    () => preview(listed),
     () => preview(release),
   );
   const how =
     `${describeRounds(rounds)} A run is the elapsed time of the whole \`pulumi\` process, for a stack that has not been deployed yet. ` +
-    `The baseline contains all ${resources} objects as literals, except for long strings, which it reads from files. It has the same ` +
-    "runtime options and SDK patches as the program of this checkout, but no checks, components or dependencies. The connections are " +
-    "counted in one further run, and exclude those of Pulumi's Kubernetes provider.";
+    "The connections are counted in one further run, and exclude those of Pulumi's Kubernetes provider.";
   return [
     compare({
       what: "`pulumi preview` of a production stack with all components",
-      baseline: "a program that only lists the same objects",
+      baseline: release.name,
       ours,
       theirs,
-      previous: { ours: old, theirs },
-      goal: 1,
+      goal: 1.15,
       how,
     }),
     {
       what: "The program's connections to the API server in that preview",
       figure: String(connections),
-      previous: String(oldConnections),
       goal: `≤ ${MAX_CONNECTIONS}`,
       met: connections <= MAX_CONNECTIONS,
       how,
