@@ -22,10 +22,20 @@ export function defaultEngineEnvironment(env: Readonly<Record<string, string | u
   };
 }
 
+/** With these variables, Pulumi would do something other than the plan showed, for example skip or replace resources. */
+const ENGINE_OPTION = /^PULUMI_(?:OPTION_.*|CONTINUE_ON_ERROR|RUN_PROGRAM)$/;
+
+/** Node.js does not pass a variable on to a child process if its value is undefined. */
+const unsetEngineOptions = (env: object): Record<string, string> =>
+  Object.fromEntries(
+    Object.keys(env).flatMap((name) => (ENGINE_OPTION.test(name) ? [[name, undefined as never]] : [])),
+  );
+
 /** Returns the variables that the engine and the program get in addition to those of this process. */
 export const engineEnvironment = ({ env, now, whilePaused }: EnvironmentOptions): Record<string, string> => ({
   ...defaultEngineEnvironment({ ...process.env, ...env }),
   ...env,
+  ...unsetEngineOptions({ ...process.env, ...env }),
   ...(now ? { [NOW_ENV]: "true" } : {}),
   ...(whilePaused ? { [WHILE_PAUSED_ENV]: "true" } : {}),
 });

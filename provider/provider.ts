@@ -6,6 +6,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { main } from "@pulumi/pulumi/provider/server.js";
 import { SettingsError } from "../components/shared/settings/problem.ts";
 import { KafkaPlatform } from "../index.ts";
+import { refusePlatform } from "../stacks/plan/refusal.ts";
 import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/read.ts";
 import { parseProviderInputs } from "./inputs.ts";
 import { ensurePulumiOrganization } from "./organization.ts";
@@ -35,9 +36,7 @@ export async function constructPlatform(
     return { urn: platform.urn, state: Object.fromEntries(outputs) };
   } catch (error) {
     reportedErrors.add(error);
-    throw error instanceof SettingsError
-      ? new pulumi.RunError(`Platform "${name}" is refused:\n${error.message}`)
-      : error;
+    throw error instanceof SettingsError ? refusePlatform(error, name) : error;
   }
 }
 

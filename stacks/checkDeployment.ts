@@ -6,7 +6,7 @@ import type { CertManagerRelease } from "../components/certificates/release.ts";
 import type { PodWork } from "../components/context.ts";
 import { deploymentMarker } from "../components/repair/index.ts";
 import type { Settings } from "../components/settings.ts";
-import { formatProblemBlock, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
+import { SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
 import { isUnitTest } from "../components/shared/testing/pulumiMocks.ts";
 import { awaitLater } from "../kafka/values/awaitLater.ts";
 import { planLosses } from "./approvals/plannedLosses.ts";
@@ -21,8 +21,14 @@ import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/s
 import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
 import { findExpiringOverrides, holdRestarts } from "./maintenance/hold.ts";
 import { findPauseProblems } from "./maintenance/paused.ts";
-import { assertOwnCluster } from "./ownership/deployment.ts";
+import { assertOwnCluster, doubtsCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
+import { digestPlanBasis, planChanges } from "./plan/changes.ts";
+import { assertKeepsToPlan } from "./plan/confirmed.ts";
+import { readPlanRequest, writePlanReport } from "./plan/handover.ts";
+import { refusePlatform } from "./plan/refusal.ts";
+import { formatPlanWarnings } from "./plan/text.ts";
+import type { PlatformPlan } from "./plan/types.ts";
 import { mayOverwriteFields } from "./provider.ts";
 import { errorInStackFile, inStackFile, type StackFileLocation } from "./settings/files/problemFile.ts";
 import { readPulumiConfig } from "./settings/files/source.ts";
@@ -30,11 +36,10 @@ import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
-import { type RolledOutTemplates, readRolledOutTemplates } from "./state/livePods/sets.ts";
+import { readRolledOutTemplates } from "./state/livePods/sets.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { type LiveKubernetesObject, readStoredWorkloads } from "./state/manualEdits/objects.ts";
-import { formatLossNotices } from "./state/noticeText.ts";
 import { listDeletedNodeSets, planPodWork } from "./state/podWork.ts";
 import {
   type PreviousUpdate,
@@ -54,18 +59,14 @@ export interface CheckedDeployment {
   readonly previous: PreviousUpdate;
   /** The settings to deploy. They differ from the stack file while a change waits for a maintenance window. */
   readonly settings: Settings;
-  /** The description of the change that waits, if there is one. */
-  readonly pending: readonly string[] | undefined;
+  readonly plan: PlatformPlan;
   readonly identity: PlatformIdentity;
   /** The record that the next deployment reads if this one is interrupted. */
   readonly rollout: RolloutRecord;
-  /** The warnings that the checks have logged. */
-  readonly warnings: readonly string[];
   /** Whether the provider may overwrite fields that somebody changed by hand. */
   readonly overwrite: boolean;
   /** Undefined for a stack that has never had the repair. */
   readonly fieldManagerOf: FieldManagerLookup | undefined;
-  readonly rolledOut: RolledOutTemplates;
   readonly podWork: PodWork | undefined;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
   readonly fixedObjects: readonly LiveKubernetesObject[];
@@ -110,6 +111,8 @@ async function runChecks(
   const lookups = createClusterLookups(options.kubernetes, overrides);
   const queriesCluster = !skipClusterChecks && !isUnitTest();
   const isWholeProgram = input === readPulumiConfig;
+  const request = readPlanRequest();
+  const confirmed = request.confirmed?.find(({ name }) => name === location.name);
 
   const state = isUnitTest() ? { outputs: {}, resources: {} } : await readStackState(isWholeProgram);
   const previous = await readPreviousUpdate(state, location);
@@ -119,6 +122,7 @@ async function runChecks(
   assertOptionsMatchSettings(wanted, options);
   const held = await holdRestarts(previous, loaded, {
     now: new Date(),
+    keepsWaiting: confirmed?.held !== undefined,
     used: findUsedIdentities(previous, wanted, identity.former),
     listLiveObjects: () => lookups.listLiveObjects(wanted),
   });
@@ -152,7 +156,14 @@ async function runChecks(
     isWholeProgram,
     isPreview: pulumi.runtime.isDryRun(),
   };
-  const losses = planLosses(previous, settings, identity.claims?.length !== 0);
+  const {
+    approvals,
+    problems: approvalProblems,
+    ...removals
+  } = planLosses(previous, settings, identity.claims?.length !== 0, {
+    corrections: location.name === undefined ? request.corrections : [],
+    confirmed: confirmed?.losses,
+  });
   const checkCluster = (next: Settings): Promise<readonly SettingsProblem[]>[] => [
     assertNoForeignObjects(previous, next, lookups.findOwners, claims !== undefined),
     ...(queriesCluster ? [findClusterProblems(previous, next, checkOptions)] : []),
@@ -162,7 +173,7 @@ async function runChecks(
   const mayBePaused = previous.applied !== undefined && (queriesCluster || overrides.findPause !== undefined);
   const pendingClusterWarnings = awaitLater(
     assertNoErrors([
-      Promise.resolve(losses.problems),
+      Promise.resolve(approvalProblems),
       ...(mayBePaused
         ? [
             findPauseProblems(settings, lookups.findPause, {
@@ -185,7 +196,6 @@ async function runChecks(
   const rolledOut = readRolledOutTemplates(live, stored);
   const manualChanges = await findManualChanges(previous, settings, () => listing, { stored, rolledOut });
 
-  const notices = [...formatLossNotices(losses.notices), ...formatDownPodWarnings(settings, live)];
   const problems = [
     ...warnings,
     ...ownershipWarnings,
@@ -195,10 +205,6 @@ async function runChecks(
     ...manualChanges.warnings,
     ...findOutdatedPodWarnings(previous, settings, live),
   ];
-  const located = isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems;
-  const logged = [...new Set([...notices, ...located.map(formatProblemBlock)])];
-  for (const warning of logged) await pulumi.log.warn(warning, scope.options.parent);
-
   // If somebody added or deleted nodes by hand, treat the previous deployment as unfinished. The preflight Job then
   // drains the extra nodes before they are removed, and the restart Job waits for the nodes that are created again.
   const deletedSets = listDeletedNodeSets(previous, settings, live);
@@ -209,22 +215,39 @@ async function runChecks(
   // A provider that writes files has no cluster in which it could overwrite a field.
   const overwrite = mayOverwriteFields(problems) || writesFiles(options.kubernetes);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
+  const rollout: RolloutRecord = {
+    ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
+    ...nextUsedIdentities(used, settings),
+    ...(approvals && { approvals }),
+  };
+
+  const plan: PlatformPlan = {
+    ...(location.name !== undefined && { name: location.name }),
+    basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings),
+    ...removals,
+    ...planChanges(previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
+    manualChanges: manualChanges.changes,
+    // In a cluster that may not be the stack's own, a refresh would make the state forget the real objects.
+    missingObjects: ownershipWarnings.some(doubtsCluster) ? [] : manualChanges.missingObjects,
+    ...(held && { held: held.pending }),
+    volumes: identity.volumePlan,
+    downPods: formatDownPodWarnings(settings, live),
+    warnings: isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems,
+  };
+  if (request.confirmed) assertKeepsToPlan(confirmed, plan);
+  writePlanReport(location.name, { plan });
+  for (const warning of new Set(formatPlanWarnings(plan))) await pulumi.log.warn(warning, scope.options.parent);
+
   return {
     previous,
     settings,
-    pending: held?.pending,
+    plan,
     identity,
-    rollout: {
-      ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
-      ...nextUsedIdentities(used, settings),
-      ...(losses.approvals && { approvals: losses.approvals }),
-    },
-    warnings: logged,
+    rollout,
     overwrite,
     fieldManagerOf: deploymentMarker.isEnabled(settings)
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
-    rolledOut,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
     podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, deletedSets }),
     certManager:
@@ -247,13 +270,13 @@ async function assertNoErrors(checks: readonly Promise<readonly SettingsProblem[
   return problems;
 }
 
-/** Returns an error handler that turns a SettingsError into a RunError, which Pulumi prints without a stack trace. */
+/** Returns an error handler that reports a SettingsError as a refusal. */
 const rethrowAsRunError =
   (name: string | undefined) =>
   (error: unknown): never => {
     if (!(error instanceof SettingsError)) throw error;
     process.off("rejectionHandled", doNothing).on("rejectionHandled", doNothing);
-    throw new pulumi.RunError(name === undefined ? error.message : `Platform "${name}" is refused:\n${error.message}`);
+    throw refusePlatform(error, name);
   };
 
 /**

@@ -31,6 +31,10 @@ import type { PreviousUpdate } from "./state/read.ts";
 
 export interface DeploymentSettings extends Pick<LoadedSettings, "settings" | "warnings" | "checkVariant"> {
   readonly identity: PlatformIdentity;
+  /** The settings as the user wrote them, without defaults. */
+  readonly stackFile: object;
+  /** The settings of a new stack before any value was chosen from the cluster, which a preview may be unable to reach. */
+  readonly beforeChoices?: Settings;
   /**
    * The values that this deployment chose because it is the first one and the stack file omits them. A choice that
    * existing volumes record is not included, because it is no longer open.
@@ -64,7 +68,7 @@ export async function loadDeploymentSettings(
     const unfinished = interruptedDeploymentSettings(previous);
     const settings = keepAutomaticSettings(keepAppliedQuorumKind(loaded.settings, applied), applied, unfinished);
     const identity = await findClusterIdentity(previous, settings, findVolumes);
-    return { settings, identity, warnings: loaded.warnings, checkVariant: loaded.checkVariant, chosen: {} };
+    return { settings, identity, stackFile, warnings: loaded.warnings, checkVariant: loaded.checkVariant, chosen: {} };
   }
 
   const loadedAsNew = load(LATEST_POD_DEFAULTS);
@@ -84,7 +88,8 @@ export async function loadDeploymentSettings(
     identity.quorum,
     previous.record,
   );
-  return { settings, identity, warnings: loaded.warnings, checkVariant: loaded.checkVariant, chosen };
+  const { warnings, checkVariant } = loaded;
+  return { settings, identity, stackFile, beforeChoices: loadedAsNew.settings, warnings, checkVariant, chosen };
 }
 
 /**

@@ -106,7 +106,10 @@ export async function startStack(request: StartRequest, display: ProgressDisplay
   });
   const deploy = async (options: operations.UpOptions): Promise<UpResult> => {
     const deployed = await runWhileClusterIsHealthy(ready, (signal) =>
-      retryWithRefresh((refresh) => operations.up(stack, { ...options, onEvent, refresh, signal }), display.print),
+      retryWithRefresh(
+        (refresh) => operations.up(stack, { ...options, onEvent, ...(refresh && { refresh }), signal }),
+        display.print,
+      ),
     );
     for (const message of await readReconcileWarnings(stack, options, deployed.steps))
       display.onEvent({ kind: "message", message });

@@ -79,11 +79,11 @@ function topicChanges(previous: AppliedSettings, next: AppliedSettings): TopicCh
 }
 
 const accessChanges = (previous: AppliedSettings, next: AppliedSettings): AccessChange[] =>
-  findRevokedAccess(previous, next as Settings).map((line) => {
-    // Each line is `<user>: <loss>`, and a username cannot contain a colon.
-    const [user = ""] = line.split(": ");
-    return { kind: "access", subject: user, title: `User ${user} loses access` };
-  });
+  findRevokedAccess(previous, next as Settings).map(({ user }) => ({
+    kind: "access",
+    subject: user,
+    title: `User ${user} loses access`,
+  }));
 
 /** Returns the listeners that accept connections from clients. */
 const clientListeners = (settings: AppliedSettings): KafkaListener[] =>

@@ -2,9 +2,10 @@
 
 import { basename, dirname } from "node:path";
 import { ConcurrentUpdateError, StackNotFoundError as NoStack } from "@pulumi/pulumi/automation/index.js";
-import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { problemSentence, SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { readYamlFile } from "../../stacks/settings/files/yamlFile.ts";
 import type { ContainerLog } from "../cluster/logs/containerLog.ts";
 import { extractEngineStderr, stripErrorLabel } from "../errorText.ts";
@@ -16,21 +17,22 @@ import {
   EngineMissingError,
   type FailedResource,
   RefusedByRuleError,
+  type RefusedProblem,
   ResourceFailedError,
   StackLockedError,
   StackNotFoundError,
   UnexpectedChangesError,
 } from "./errors.ts";
-import { parseBlockingRuleViolations } from "./parseProblems.ts";
 import { findRemediesForError } from "./remedies.ts";
 import { formatJobFailure, parseJobFailure } from "./reports/jobFailure.ts";
 import type { Message } from "./results.ts";
 
-export { parseBlockingRuleViolations };
-
 export interface EngineFailureContext {
   readonly stack: string;
   readonly collected: EngineEventSummary;
+  readonly plans: readonly PlatformPlan[];
+  /** The errors for which the program has refused a platform. */
+  readonly refusals: readonly SettingsProblem[];
   readonly expectNoChanges: boolean;
   readonly cancelled: boolean;
   readonly backend: string | undefined;
@@ -50,8 +52,6 @@ export interface EngineFailureContext {
   readonly clean: (text: string) => string;
 }
 
-/** Matches a warning from stacks/state/manualChanges.ts, and captures its sentence. */
-const MANUAL_CHANGE = /^(.*)\n *\[changed-by-hand\] /m;
 /** Matches the engine's generic closing messages, which add nothing to the error before them. */
 const CLOSING_REMARK = /^(update|preview|refresh|destroy|operation|resource .*) (failed|has a problem.*|canceled)$/i;
 const MISSING_ENGINE_PATTERNS = [
@@ -137,10 +137,10 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
       `${stripErrorLabel(errors || stderr)}\n${completeCommands(MISSING_ENGINE_HELP, stack)}`,
     );
   }
-  const problems = parseBlockingRuleViolations(`${errors}\n${stderr}`).map((problem) => ({
-    ...problem,
-    remedy: complete(problem.remedy),
-  }));
+  const problems = context.refusals.map((refusal): RefusedProblem => {
+    const { severity: _severity, summary: _summary, ...problem } = refusal;
+    return { ...problem, message: problemSentence(refusal) };
+  });
   if (problems.length > 0) return new RefusedByRuleError(stack, problems);
   const syntaxProblems =
     context.stackFile && /invalid YAML file/.test(stderr) ? findSyntaxProblems(context.stackFile) : [];
@@ -148,7 +148,7 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
   const failed = failedResources(context);
   if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean), context.target);
   if (context.expectNoChanges && /no changes were expected/i.test(stderr)) {
-    const manualChanges = collected.messages.flatMap(({ text }) => MANUAL_CHANGE.exec(text)?.[1] ?? []);
+    const manualChanges = context.plans.flatMap((plan) => plan.manualChanges.map(({ description }) => description));
     return new UnexpectedChangesError(stack, collected.steps, manualChanges);
   }
   const message = stripErrorLabel(errors || stripStackTrace(stderr));

@@ -32,7 +32,7 @@ export interface ClusterGuardOptions extends EngineOptions {
 }
 
 /** `up` stands for a deployment that refreshes first. */
-type GuardedOperation = "destroy" | "refresh" | "up";
+export type GuardedOperation = "destroy" | "refresh" | "up";
 
 interface ExportedResource {
   readonly urn: string;
@@ -64,7 +64,7 @@ export async function assertStoredClusterIsOwn(
   name: string,
   stack: Pick<Stack, "exportStack">,
   operation: GuardedOperation,
-  options: ClusterGuardOptions,
+  options: ClusterGuardOptions & { readonly refresh?: boolean },
 ): Promise<void> {
   const state = await exportStackState(stack);
   const isDeleted = (urn: string): boolean =>
@@ -84,8 +84,10 @@ export async function assertStoredClusterIsOwn(
       if (!hasAnswered && toleratesUnreachable(provider, env, operation)) continue;
       throw new RefusedByRuleError(name, [notIdentifiedError(describeApiError(error), hasAnswered)]);
     }
-    const mayBeAbsent = operation === "up" || options.clusterIsGone === true;
-    const problem = findProblem(footprint, occupants, isDeleted, mayBeAbsent);
+    // Only a user who asks for the refresh may rebuild a lost platform. A refresh that a project always makes may not.
+    const mayBeAbsent = (operation === "up" ? options.refresh : options.clusterIsGone) === true;
+    const flag = operation === "up" ? "--refresh" : "--cluster-is-gone";
+    const problem = findProblem(footprint, occupants, isDeleted, mayBeAbsent ? undefined : flag);
     if (problem) throw new RefusedByRuleError(name, [problem]);
   }
 }
@@ -113,11 +115,12 @@ function toleratesUnreachable(provider: unknown, env: NodeJS.ProcessEnv, operati
   );
 }
 
+/** @param flagForAbsence the flag that accepts a cluster without the stack, or undefined if the user has passed it */
 function findProblem(
   footprint: Footprint,
   occupants: Occupants,
   isDeleted: (urn: string) => boolean,
-  mayBeAbsent: boolean,
+  flagForAbsence: string | undefined,
 ): RefusedProblem | undefined {
   const verdict = judgeCluster(footprint, occupants);
   if (verdict.kind === "foreign") return wrongClusterError(footprint, verdict.evidence, SELECT_CLUSTER);
@@ -140,7 +143,7 @@ function findProblem(
     };
   }
   // Without a StatefulSet, as at the end of an interrupted `destroy`, the state has no running Kafka to forget.
-  if (mayBeAbsent || !footprint.objects.some(({ kind }) => kind === "StatefulSet")) return undefined;
+  if (flagForAbsence === undefined || !footprint.objects.some(({ kind }) => kind === "StatefulSet")) return undefined;
   return {
     rule: "stack-not-in-cluster",
     message:
@@ -148,7 +151,7 @@ function findProblem(
     path: CONTEXT_PATH,
     found: "none of the stack's objects",
     expected: describeOwnKafka(footprint),
-    remedy: `${SELECT_CLUSTER}; if the platform no longer exists, add --cluster-is-gone`,
+    remedy: `${SELECT_CLUSTER}; if the platform no longer exists, add ${flagForAbsence}`,
   };
 }
 

@@ -5,7 +5,6 @@ import type { StepEventMetadata } from "@pulumi/pulumi/automation/events.js";
 import type { EngineEvent, OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
-import { PLAN_OUTPUT_NAMES } from "../../stacks/state/read.ts";
 import { stripColours } from "./redact.ts";
 import type { DeployEvent, Message, Outputs, Step } from "./results.ts";
 import { maskEventOutputs } from "./stackOutputs.ts";
@@ -16,11 +15,6 @@ export interface EngineEventSummary {
   readonly steps: readonly Step[];
   readonly messages: readonly Message[];
   readonly failed: readonly Step[];
-  /** The program's description of what happens to pods, one line each. See OperationResult. */
-  readonly restartPlan: readonly string[];
-  readonly topicPlan: readonly string[];
-  readonly userPlan: readonly string[];
-  readonly volumePlan: readonly string[];
   /** Whether the stack's outputs differ from the previous outputs. */
   readonly changesOutputs: boolean;
   /** The stack's outputs, if the program ran far enough to produce them. */
@@ -60,39 +54,22 @@ const RESTART_WARNING =
 
 const isStack = ({ type }: StepEventMetadata): boolean => type === "pulumi:pulumi:Stack";
 
-type Plans = Pick<EngineEventSummary, (typeof PLAN_OUTPUT_NAMES)[number]>;
-
-/**
- * Returns a plan output only if it changed, because an earlier change's lines stay in the output until a new plan
- * replaces them.
- */
-function readChangedPlan(metadata: StepEventMetadata, name: keyof Plans): string[] | undefined {
-  const plan: unknown = isStack(metadata) ? metadata.new?.outputs[name] : undefined;
-  return Array.isArray(plan) && !isDeepStrictEqual(plan, metadata.old?.outputs[name])
-    ? plan.filter((line) => typeof line === "string")
-    : undefined;
-}
-
 /**
  * Creates a collector for the events of one operation.
  * @param clean - removes secrets and colour codes from the messages of providers and the program
  * @param listener - receives each event as it happens
+ * @param findPlanWarning - recognises the warnings of a plan, which have no secrets and must be shown unchanged
  */
 export function createEngineEventCollector(
   clean: (text: string) => string,
   listener?: (event: DeployEvent) => void,
+  findPlanWarning?: (logged: string) => string | undefined,
 ): EngineEventCollector {
   const steps = new Map<string, Step>();
   const started = new Map<string, number>();
   const messages = new Map<string, Message>();
   const failed: Step[] = [];
   let changes: OpMap = {};
-  const plans: { -readonly [Name in keyof Plans]: Plans[Name] } = {
-    restartPlan: [],
-    topicPlan: [],
-    userPlan: [],
-    volumePlan: [],
-  };
   // The outputs count as changed until the engine reports them.
   let changesOutputs = true;
   let outputs: Outputs | undefined;
@@ -107,7 +84,6 @@ export function createEngineEventCollector(
       listener?.({ kind: "started", step });
     } else if (event.resOutputsEvent) {
       const { metadata } = event.resOutputsEvent;
-      for (const name of PLAN_OUTPUT_NAMES) plans[name] = readChangedPlan(metadata, name)?.map(clean) ?? plans[name];
       if (isStack(metadata)) {
         changesOutputs = !isDeepStrictEqual(metadata.new?.outputs, metadata.old?.outputs);
         outputs = metadata.new && maskEventOutputs(metadata.new.outputs);
@@ -125,10 +101,12 @@ export function createEngineEventCollector(
       const isStarting = ephemeral === true && RESTART_WARNING.test(text.trim());
       const severity = isStarting ? "info" : SEVERITIES[event.diagnosticEvent.severity];
       if (severity === undefined || NOISE.some((pattern) => pattern.test(text))) return;
+      const plain = stripColours(text).trimEnd();
+      const planWarning = severity === "warning" && !ephemeral ? findPlanWarning?.(plain) : undefined;
       const message: Message = {
         severity,
         // The provider quotes the end of a failed container's log.
-        text: clean(toTextLog(stripColours(text))).trimEnd(),
+        text: planWarning ?? clean(toTextLog(stripColours(text))).trimEnd(),
         ...(urn ? { urn } : {}),
         ...(ephemeral ? { transient: true } : {}),
       };
@@ -149,7 +127,6 @@ export function createEngineEventCollector(
       failed,
       changesOutputs,
       outputs,
-      ...plans,
     }),
   };
 }

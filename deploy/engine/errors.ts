@@ -6,6 +6,8 @@ import { commandLine } from "../../kafka/values/commandLine.ts";
 import { listStackFileNames, stackNameOfFile, suggestStackName } from "../../stacks/settings/files/stackNames.ts";
 import { describeFingerprintDiff, type FingerprintPart } from "../plan/fingerprint.ts";
 import { formatObjectLabel, isKubernetesObject } from "../plan/objectChanges.ts";
+import { formatPlannedOutcomes } from "../plan/outcomes/format.ts";
+import type { PlannedOutcome } from "../plan/outcomes/types.ts";
 import { type FailedResource, formatResourceFailure } from "./reports/resourceFailure.ts";
 import type { OperationResult, Step } from "./results.ts";
 
@@ -20,11 +22,19 @@ function didYouMean(stackName: string, known: readonly string[]): string {
 export class DeployError extends Error {
   /** The name of the stack that the operation ran on. */
   readonly stackName: string;
+  /** If a deployment has failed or was stopped, its planned losses and revocations, and whether each has happened. */
+  outcomes: readonly PlannedOutcome[] = [];
 
   constructor(stackName: string, message: string, options?: ErrorOptions) {
     super(message, options);
     this.name = new.target.name;
     this.stackName = stackName;
+  }
+
+  /** Records the outcomes, and lists them at the end of the message. */
+  addOutcomes(outcomes: readonly PlannedOutcome[]): void {
+    this.outcomes = outcomes;
+    if (outcomes.length > 0) this.message += `\n\n${formatPlannedOutcomes(outcomes).join("\n")}`;
   }
 }
 
@@ -77,7 +87,7 @@ export class SettingsNotFoundError extends DeployError {
   }
 }
 
-/** A violated rule, parsed from the program's output. */
+/** A violated rule. */
 export type RefusedProblem = Omit<SettingsProblem, "severity">;
 
 /** One or more rules refused the settings or the change. Nothing was changed. */
@@ -151,11 +161,19 @@ export class NotApprovedError extends DeployError {
   /** The current plan, which can be submitted for a new approval. */
   readonly plan: OperationResult;
 
-  constructor(stackName: string, differs: readonly FingerprintPart[], plan: OperationResult) {
+  /** @param added what the deployment has found in the cluster, and the plan did not list */
+  constructor(
+    stackName: string,
+    differs: readonly FingerprintPart[],
+    plan: OperationResult,
+    added: readonly string[] = [],
+  ) {
     super(
       stackName,
       `The plan for stack "${stackName}" differs from the approved plan: ${describeFingerprintDiff(differs)}. Nothing was changed. ` +
-        "Review the new plan, and have it approved.",
+        ["Review the new plan, and have it approved.", ...added.map((effect) => `  Not in the plan: ${effect}`)].join(
+          "\n",
+        ),
     );
     this.differs = differs;
     this.plan = plan;
@@ -176,6 +194,18 @@ export class CancelledError extends DeployError {
 
 /** Any other failure of the engine or the program. Secrets are redacted from the message. */
 export class EngineError extends DeployError {}
+
+/** The program did not hand over its plan, so nothing is known about what the deployment would delete. */
+export class PlanMissingError extends EngineError {
+  constructor(stackName: string) {
+    super(
+      stackName,
+      `The program of stack "${stackName}" did not hand over a plan for each platform, so its losses are unknown. Nothing was changed. ` +
+        "The program must deploy at least one platform, with the same release of kafka-platform as this command or library. " +
+        "To remove the last platform, destroy the stack, or run `pulumi up`.",
+    );
+  }
+}
 
 /** The volume change was rejected for the listed reasons, and the affected claims were not deleted. */
 export class VolumeChangeRejectedError extends Error {

@@ -4,26 +4,21 @@
  * The data that a preview reads is cached only with its result, for the deployment that receives that result. Failures
  * are thrown as the typed errors in deploy/engine/errors.ts.
  */
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
-import { KEEP_WAITING_ENV } from "../../stacks/maintenance/switches.ts";
-import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
+import type { OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
 import { findAffected } from "../affected/find.ts";
 import type { Affected } from "../affected/result.ts";
-import { createSettingsRecorder } from "../affected/settingsRecorder.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import { diffFingerprints } from "../plan/fingerprint.ts";
-import { findLiveTopics, type PreviewRun, previewWithLiveTopics, withLiveTopics } from "../plan/livePlan.ts";
 import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
 import type { WatchOptions } from "./clusterWatchers.ts";
+import { runDeployment } from "./deployment.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
-import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
+import { DataLossError, NotApprovedError } from "./errors.ts";
 import { cancelKilledOperation, type PreparedStack, prepareStackForDeployment } from "./killed/cleanup.ts";
+import { runPreview, runPreviewWithKafka } from "./previews.ts";
 import { withProgramProcess } from "./programProcess.ts";
 import type { OperationResult, Outputs, UpResult } from "./results.ts";
-import { type DeployOptions, type EngineCall, findCachedPreview, runOperation } from "./runOperation.ts";
+import { type DeployOptions, findCachedPreview, runOperation } from "./runOperation.ts";
 
 export type { DeployOptions };
 
@@ -40,8 +35,9 @@ export interface UpOptions extends DeployOptions {
    */
   readonly approved?: string;
   /**
-   * A preview of the same settings that the caller has already run. If it found no changes, the engine does not run
-   * again. The deployment may also cause the losses that this preview found by reading Kafka.
+   * A preview of the same settings that the caller has already run. The deployment causes exactly the losses of this plan,
+   * and throws NotApprovedError before anything changes if the plan no longer holds. If the plan has no changes, the engine
+   * does not run again.
    */
   readonly plan?: OperationResult;
   /** Receives the plan that `up` previews for its own checks. Throw an error to stop before anything changes. */
@@ -59,25 +55,6 @@ function assertStackFileExists(stack: string, { workDir, configFile }: DeployOpt
   if (workDir === undefined || configFile !== undefined) requireStackFile(stack, configFile);
 }
 
-async function runPreview(stack: string, options: DeployOptions, prepared: PreparedStack): Promise<PreviewRun> {
-  const recorder = createSettingsRecorder();
-  const call = (opened: Stack, engine: EngineCall) => {
-    const onEvent = (event: EngineEvent): void => {
-      recorder.onEvent(event);
-      engine.onEvent(event);
-    };
-    return opened.preview({ ...engine, onEvent });
-  };
-  const { result } = await runOperation(stack, "preview", options, call, prepared.opened);
-  return { result, settings: recorder.settings() };
-}
-
-/** A second preview has other variables, so it cannot use the stack that was opened with the original variables. */
-const previewAgainstKafka = (stack: string, options: DeployOptions, prepared: PreparedStack): Promise<PreviewRun> =>
-  previewWithLiveTopics(options, (liveOptions) =>
-    runPreview(stack, liveOptions, liveOptions.env === options.env ? prepared : {}),
-  );
-
 /**
  * Returns what a deployment would do, without changing anything.
  * @param prepared is passed only by the `up` command, which has already opened the stack and read its state
@@ -89,11 +66,11 @@ export async function preview(
 ): Promise<OperationResult> {
   assertStackFileExists(stack, options);
   const runningDeployment = findRunningDeploymentWarnings(stack, options, prepared.state);
-  const { result, settings } = await withProgramProcess(options, (programOptions) =>
-    previewAgainstKafka(stack, programOptions, prepared),
+  const result = await withProgramProcess(options, (programOptions) =>
+    runPreviewWithKafka(stack, programOptions, prepared),
   );
   // The fingerprint is already complete, so an approval does not depend on who happens to be connected.
-  const affected = await findAffected(stack, settings, options);
+  const affected = await findAffected(stack, findCachedPreview(result)?.settings, options);
   const warnings = [...result.warnings, ...(await runningDeployment)];
   // The result must remain the same object, because it is the key of the cached preview.
   return Object.assign(result, { warnings }, affected && { affected });
@@ -102,103 +79,55 @@ export async function preview(
 /** Deploys the stack so that it matches its settings. */
 export async function up(stack: string, options: UpOptions = {}): Promise<UpResult> {
   assertStackFileExists(stack, options);
-  if (options.approved !== undefined) return deployApprovedPlan(stack, options);
-  if (options.plan?.isUpToDate) return checkAndDeploy(stack, options);
+  const { plan, ...others } = options;
+  if (plan && plan.stack !== stack) throw new NotApprovedError(stack, ["target"], plan);
+  // A result without the typed plans cannot bind a deployment, so only its fingerprint can show that it still holds.
+  if (plan && plan.platformPlans === undefined) return up(stack, { approved: plan.fingerprint ?? "", ...others });
+  if (plan?.isUpToDate && !needsOwnPreview(options) && !options.refresh) return reportUpToDate(plan, options);
   return withProgramProcess(options, (programOptions) => checkAndDeploy(stack, programOptions));
 }
 
-/**
- * The program saves its preview's findings in a file, and refuses the deployment if it then finds anything different.
- */
-async function deployApprovedPlan(stack: string, options: UpOptions): Promise<UpResult> {
-  const folder = mkdtempSync(join(tmpdir(), "kafka-platform-approved-"));
-  const env = { ...options.env, [PREVIEW_DIGEST_FILE_ENV]: join(folder, "previewed") };
-  try {
-    // A shared program process cannot be used, because it was started without that variable.
-    return await withProgramProcess({ ...options, env, program: undefined }, (programOptions) =>
-      checkAndDeploy(stack, programOptions),
-    );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+/** The engine detects unexpected changes only after making them, so a preview checks for them first. */
+const needsOwnPreview = ({ dataLoss, expectNoChanges, approved }: UpOptions): boolean =>
+  dataLoss !== "allow" || expectNoChanges === true || approved !== undefined;
+
+async function reportUpToDate(plan: OperationResult, options: UpOptions): Promise<UpResult> {
+  return {
+    ...plan,
+    operation: "up",
+    outputs: findCachedPreview(plan)?.outputs ?? (await outputs(plan.stack, options)),
+  };
 }
 
-/** `value` reports whether the engine really ran a preview. */
-async function previewForChecks(
+/** @returns undefined for a newly created stack, which has no data to lose */
+async function previewAndCheck(
   stack: string,
   options: UpOptions,
   prepared: PreparedStack,
-): Promise<{ readonly result: OperationResult; readonly value: boolean }> {
-  // Kafka's values can add losses to a plan, so they are read only for a plan that somebody has seen.
-  if (options.approved !== undefined) return { ...(await previewAgainstKafka(stack, options, prepared)), value: true };
-  const call = async (opened: Stack, engine: EngineCall, isNew: boolean): Promise<boolean> => {
-    // A newly created stack has no data to lose.
-    const needsPreview = !isNew || options.expectNoChanges === true;
-    if (needsPreview) await opened.preview(engine);
-    return needsPreview;
-  };
-  return runOperation(stack, "preview", options, call, prepared.opened);
+): Promise<OperationResult | undefined> {
+  const { approved, expectNoChanges, checkPlan } = options;
+  const isNew = (await prepared.opened?.catch(() => undefined))?.isNew === true;
+  if (isNew && approved === undefined && !expectNoChanges && !checkPlan) return undefined;
+  const quiet = { ...options, onEvent: () => undefined, onPlan: undefined };
+  const plan = await (approved === undefined ? runPreview : runPreviewWithKafka)(stack, quiet, prepared);
+  const differs = approved === undefined ? [] : diffFingerprints(approved, plan.fingerprint ?? "");
+  if (differs.length > 0) throw new NotApprovedError(stack, differs, plan);
+  const dangerous = losesData(plan.steps);
+  if (dangerous.length > 0 && options.dataLoss !== "allow") throw new DataLossError(stack, dangerous);
+  checkPlan?.(plan);
+  return plan;
 }
 
 async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResult> {
   // A plan that the caller has already shown must not change, and the engine reports a lock at once.
   const prepared = options.plan === undefined ? await prepareStackForDeployment(stack, options) : {};
-  // The engine detects unexpected changes only after making them, so a preview checks for them first.
-  let { plan } = options;
-  const { approved } = options;
-  if (options.dataLoss !== "allow" || options.expectNoChanges || approved !== undefined) {
-    const previewed = await previewForChecks(stack, { ...options, onEvent: () => undefined }, prepared);
-    const { result } = previewed;
-    const differs = approved === undefined ? [] : diffFingerprints(approved, result.fingerprint ?? "");
-    if (differs.length > 0) throw new NotApprovedError(stack, differs, result);
-    const dangerous = losesData(result.steps);
-    if (dangerous.length > 0 && options.dataLoss !== "allow") throw new DataLossError(stack, dangerous);
-    if (previewed.value) plan = result;
-    options.checkPlan?.(result);
-  }
+  const ownPlan = needsOwnPreview(options) ? await previewAndCheck(stack, options, prepared) : undefined;
+  const latest = ownPlan ?? options.plan;
   // With `refresh` the engine must still run, because a preview does not save the refreshed state.
-  const previewed = plan && findCachedPreview(plan);
-  if (plan?.isUpToDate && !options.refresh) {
-    return { ...plan, operation: "up", outputs: previewed?.outputs ?? (await outputs(stack, options)) };
-  }
-  const confirmed = approved === undefined ? options.plan : plan;
-  const live = confirmed && findLiveTopics(confirmed);
-  // If a window has opened since the preview, the deployment must not start a restart that the plan did not announce. The
-  // preview's program process and workspace lack the variable. An approved plan is protected by its digest instead.
-  const keepsWaiting = plan?.pending !== undefined && approved === undefined && !options.now;
-  const upOptions: UpOptions = keepsWaiting
-    ? { ...options, env: { ...options.env, [KEEP_WAITING_ENV]: "true" }, program: undefined }
-    : options;
-  const deployment = live
-    ? withLiveTopics(live, upOptions, (liveOptions) => runOperation(stack, "up", liveOptions, callUp))
-    : withProgramProcess(upOptions, (programOptions) =>
-        runOperation(
-          stack,
-          "up",
-          programOptions,
-          callUp,
-          keepsWaiting ? undefined : (previewed?.opened ?? prepared.opened),
-        ),
-      );
-  const { result, ...deployed } = await deployment.catch((error: unknown) => {
-    const isChanged =
-      error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === CHANGED_SINCE_PREVIEW_RULE_ID);
-    throw isChanged && plan ? new NotApprovedError(stack, ["state"], plan) : error;
-  });
+  if (latest?.isUpToDate && !options.refresh) return reportUpToDate(latest, options);
+  const { result, ...deployed } = await runDeployment(stack, options.plan ?? ownPlan, options, prepared);
   return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
 }
-
-const callUp = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
-
-/**
- * Stops the Automation API from reading outputs and history after a deployment, because the engine's events already
- * contain that data.
- */
-const skipReadAfterUp = (stack: Stack): Stack =>
-  Object.assign(Object.create(stack) as Stack, {
-    outputs: () => Promise.resolve({}),
-    info: () => Promise.resolve(undefined),
-  });
 
 /** Updates the stack's state from the actual state of every resource. It changes nothing in the cluster. */
 export async function refresh(stack: string, options: DeployOptions = {}): Promise<OperationResult> {

@@ -22,6 +22,8 @@ export interface ProgramProcess {
    * starts the program itself and reports the error.
    */
   readonly address: Promise<string | undefined>;
+  /** Passes the variables of the next run to the process, and returns its address. A process without this method is not used. */
+  readonly prepareRun?: (env: Readonly<Record<string, string>>) => ProgramProcess["address"];
   readonly stop: () => void;
 }
 
@@ -54,7 +56,7 @@ let spare: StartedProcess | undefined;
  * nor a module reads them before the program runs.
  */
 const LATE_VARIABLE =
-  /^(PATH|KUBECONFIG|NO_PROXY|no_grpc_proxy|KAFKA_PLATFORM_(NOW|WHILE_PAUSED|CLUSTER_IS_SELECTED|KEEPS_TO_PREVIEW)|PULUMI_(HOME|BACKEND_URL|CONFIG_PASSPHRASE|DISABLE_AUTOMATIC_PLUGIN_ACQUISITION))$/;
+  /^(PATH|KUBECONFIG|NO_PROXY|no_grpc_proxy|KAFKA_PLATFORM_(NOW|WHILE_PAUSED|CLUSTER_IS_SELECTED)|PULUMI_(HOME|BACKEND_URL|CONFIG_PASSPHRASE|DISABLE_AUTOMATIC_PLUGIN_ACQUISITION))$/;
 
 const programEnvironment = (options: EngineOptions): NodeJS.ProcessEnv => ({
   ...process.env,
@@ -103,13 +105,15 @@ export function startProgramProcess(options: EngineOptions): ProgramProcess | un
   const { workDir = PROJECT_ROOT } = options;
   if (!canServeProgram(workDir)) return undefined;
   const env = programEnvironment(options);
-  const { child, address: listening } = takeSpare(workDir, env) ?? spawnProgram(workDir, env);
-  const address = listening.then((found) => {
-    // The process does not run the program until it has these variables. If it has died, the engine reports that.
-    if (found !== undefined) child.send(env, () => undefined);
+  const { child, address } = takeSpare(workDir, env) ?? spawnProgram(workDir, env);
+  const prepareRun: ProgramProcess["prepareRun"] = async (runEnv) => {
+    const found = await address;
+    // The engine has yet to start, so this message arrives before its request. If the process has died, the engine
+    // reports that.
+    if (found !== undefined) child.send({ ...env, ...runEnv }, () => undefined);
     return found;
-  });
-  return { address, stop: () => child.kill() };
+  };
+  return { address, prepareRun, stop: () => child.kill() };
 }
 
 function spawnProgram(workDir: string, env: NodeJS.ProcessEnv): StartedProcess {
@@ -151,14 +155,15 @@ function canServeProgram(workDir: string): boolean {
   return runsOnlyThisPackage({ program: resolve(workDir, main), nodeOptions }, PACKAGE_ROOT);
 }
 
-/** The CLI commands that run the program. */
-const PROGRAM_COMMANDS: ReadonlySet<string | undefined> = new Set(["preview", "up"]);
-
 /** Returns a view of the stack whose operations make the engine use the program process at this address. */
-export function connectStackToProgram(stack: Stack, address: string): Stack {
+export const connectStackToProgram = (stack: Stack, address: string): Stack =>
+  withEngineFlag(stack, ["preview", "up"], `--client=${address}`);
+
+/** Returns a view of the stack that adds a flag to these commands of the Pulumi CLI. */
+export function withEngineFlag(stack: Stack, commands: readonly string[], flag: string): Stack {
   const command = stack.workspace.pulumiCommand as unknown as PulumiCliRunner;
   const run: PulumiCliRunner["run"] = (args, ...others) =>
-    command.run(PROGRAM_COMMANDS.has(args[0]) ? [...args, `--client=${address}`] : args, ...others);
+    command.run(commands.includes(args[0] ?? "") ? [...args, flag] : args, ...others);
   return withOverrides(stack, {
     workspace: withOverrides(stack.workspace, { pulumiCommand: withOverrides(command, { run }) }),
   });

@@ -13,9 +13,9 @@ let program: Promise<{ readonly handleRunRequest: (call: unknown, callback: Grpc
 /** If loading fails, every run reports the error. */
 const loadProgram = () => (program ??= import("./programRun.ts"));
 
-/** The process may have been started before the command knew the cluster and the state. */
+/** The process may have been started before the command knew the cluster and the state. Each run gets its variables. */
 const environment = new Promise<void>((resolve) => {
-  process.once("message", (env: NodeJS.ProcessEnv) => {
+  process.on("message", (env: NodeJS.ProcessEnv) => {
     Object.assign(process.env, env);
     resolve();
   });

@@ -1,6 +1,7 @@
 /** The result types of stack operations. They are plain, JSON-serialisable data and contain no secrets. */
 import type { OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import type { Affected } from "../affected/result.ts";
 
 export type Operation = "preview" | "up" | "refresh" | "destroy";
@@ -78,6 +79,11 @@ export interface OperationResult {
   readonly changes: OpMap;
   /** The resources that change; unchanged ones are not listed. */
   readonly steps: readonly Step[];
+  /**
+   * The typed plan of each platform in the stack, from which the lines below and `losses(result)` are derived. A deployment
+   * that receives this result as `plan` keeps to these plans. The fields of a plan may change between releases.
+   */
+  readonly platformPlans?: readonly PlatformPlan[];
   /**
    * The preview's description of what happens to pods, one line each: which pods restart because of which settings, and
    * which settings are applied live. It is empty if no pod is affected, and for operations other than a preview.

@@ -1,25 +1,27 @@
 import { dirname, resolve } from "node:path";
 import type { EngineEvent, Stack } from "@pulumi/pulumi/automation/index.js";
 import { completeCommands } from "../../kafka/values/commandLine.ts";
+import type { PlanRequest } from "../../stacks/plan/handover.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import type { AffectedOptions } from "../affected/find.ts";
-import {
-  createPlanFingerprint,
-  createPlanRecorder,
-  type PlanRecorder,
-  readPackageVersions,
-} from "../plan/fingerprint.ts";
+import { createSettingsRecorder, type PlannedSettings } from "../affected/settingsRecorder.ts";
+import { createPlanFingerprint, createPlanRecorder, type PlanRecorder, readVersions } from "../plan/fingerprint.ts";
+import { toPlanFields } from "../plan/resultFields.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
-import type { ClusterGuardOptions } from "./clusterGuard.ts";
+import type { ClusterGuardOptions, GuardedOperation } from "./clusterGuard.ts";
 import { startActivityWatcher, startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
 import { type OpenedPulumiStack, openPulumiStack, stackFilePath } from "./engine.ts";
+import { PlanMissingError } from "./errors.ts";
 import { readEscDefinition } from "./esc.ts";
 import { startWatchdog } from "./killed/watchdog.ts";
+import { openPlanChannel } from "./planChannel.ts";
 import { connectStackToProgram, type ProgramProcess, withEngineVariables } from "./programProcess.ts";
 import { redactEngineOutput } from "./redact.ts";
+import { isRefreshConfigured, withoutRefresh } from "./refreshOption.ts";
 import { readFailedJobLogs } from "./reports/jobLogs.ts";
-import type { Operation, OperationResult, Outputs } from "./results.ts";
+import type { DeployEvent, Operation, OperationResult, Outputs } from "./results.ts";
 import { forwardFirstAbortSignal } from "./stopOnce.ts";
 
 export interface DeployOptions extends WatchOptions, ClusterGuardOptions, Pick<AffectedOptions, "lookupSeconds"> {
@@ -28,7 +30,10 @@ export interface DeployOptions extends WatchOptions, ClusterGuardOptions, Pick<A
    * `abort("SIGTERM")`, because the engine may have received it too.
    */
   readonly signal?: AbortSignal;
-  /** Reads the actual state of every resource first. Defaults to false. */
+  /**
+   * Reads the actual state of every resource first. By default the engine does so only if the cluster lacks an object of
+   * the stack, or if Pulumi's own option `refresh` is set.
+   */
   readonly refresh?: boolean;
   /** Fails with UnexpectedChangesError if anything would change. Defaults to false. */
   readonly expectNoChanges?: boolean;
@@ -38,6 +43,17 @@ export interface DeployOptions extends WatchOptions, ClusterGuardOptions, Pick<A
   readonly policyPacks?: readonly string[];
   /** A program process that several operations on one stack share. By default each operation starts its own process. */
   readonly program?: ProgramProcess | undefined;
+}
+
+/** The options that only the library itself passes. */
+export interface RunOptions extends DeployOptions {
+  readonly request?: PlanRequest;
+  /** Refreshes in order to recreate missing objects, unless `refresh` is false. */
+  readonly recreatesObjects?: boolean;
+  /** Receives each platform's plan as it arrives, even if the engine fails later. */
+  readonly onPlan?: ((plan: PlatformPlan) => void) | undefined;
+  /** Whether `onEvent` also receives the progress of Jobs and rollouts. */
+  readonly watchesActivity?: boolean;
 }
 
 export interface EngineCall {
@@ -74,10 +90,6 @@ const EMPTY_SUMMARY: EngineEventSummary = {
   steps: [],
   messages: [],
   failed: [],
-  restartPlan: [],
-  topicPlan: [],
-  userPlan: [],
-  volumePlan: [],
   changesOutputs: true,
 };
 
@@ -87,7 +99,7 @@ async function computeFingerprint(
   target: Promise<unknown> | undefined,
   planned: PlanRecorder,
 ): Promise<string> {
-  const versions = { ...readPackageVersions(), pulumi: workspace.pulumiVersion };
+  const versions = readVersions(workspace.pulumiVersion);
   return createPlanFingerprint({ target: await target, versions, ...planned.parts() });
 }
 
@@ -95,51 +107,78 @@ async function computeFingerprint(
 export interface PreviewCacheEntry {
   readonly opened: OpenedPulumiStack;
   readonly outputs: Outputs | undefined;
+  readonly settings: PlannedSettings | undefined;
 }
 const previews = new WeakMap<OperationResult, PreviewCacheEntry>();
 
 export const findCachedPreview = (plan: OperationResult): PreviewCacheEntry | undefined => previews.get(plan);
 
+type EngineOperation = Operation | "outputs" | "cancel" | "state";
+
+const decideRefresh = (operation: EngineOperation, options: RunOptions): boolean =>
+  ["preview", "up", "destroy"].includes(operation) &&
+  (options.refresh ?? (options.recreatesObjects === true || isRefreshConfigured(options)));
+
+/** Returns the operation for which the cluster must be checked before the engine starts, if there is one. */
+function selectGuard(
+  operation: EngineOperation,
+  refreshes: boolean,
+  options: RunOptions,
+): GuardedOperation | undefined {
+  if (operation === "destroy" || operation === "refresh") return operation;
+  // A preview saves no state, but it must not offer a plan that the guard of its deployment would refuse. The program
+  // alone can judge a refresh that the user has asked for.
+  return refreshes && (operation === "up" || options.refresh === undefined) ? "up" : undefined;
+}
+
 /** @param openedStack the stack, if an earlier step has already opened it */
 export async function runOperation<T>(
   name: string,
-  operation: Operation | "outputs" | "cancel" | "state",
-  options: DeployOptions,
-  call: (stack: Stack, engine: EngineCall, isNew: boolean) => Promise<T>,
+  operation: EngineOperation,
+  options: RunOptions,
+  call: (stack: Stack, engine: EngineCall) => Promise<T>,
   openedStack?: OpenedPulumiStack | Promise<OpenedPulumiStack>,
 ): Promise<{ readonly value: T; readonly result: OperationResult; readonly outputs: Outputs | undefined }> {
   const env = { ...process.env, ...options.env };
   const clean = (text: string): string => redactEngineOutput(text, env);
   const pods = operation === "up" ? startPodWatcher(name, options, clean) : undefined;
-  const activity = operation === "up" && options.onEvent ? startActivityWatcher(name, options, clean) : undefined;
+  const activity =
+    operation === "up" && options.watchesActivity ? startActivityWatcher(name, options, clean) : undefined;
   const admission = operation === "up" ? startAdmissionWatcher(name, options) : undefined;
   const stopSignal = admission ? AbortSignal.any([admission.signal, options.signal ?? []].flat()) : options.signal;
   const { signal, onEvent: observeEvent, isEngineStopping } = forwardFirstAbortSignal(stopSignal);
-  const events = createEngineEventCollector(clean, (event) => {
+  const isPreview = operation === "preview";
+  const complete = (text: string): string => completeCommands(text, name, options.target);
+  const runsProgram = isPreview || operation === "up";
+  const channel = runsProgram ? openPlanChannel({ ...options, redact: clean, completeCommands: complete }) : undefined;
+  const listener = (event: DeployEvent): void => {
     pods?.onEvent(event);
     activity?.onEvent(event);
     const isStopped = event.kind === "failed" && (isEngineStopping() || stopSignal?.aborted);
     options.onEvent?.(isStopped ? { ...event, stopped: true } : event);
-  });
+  };
+  const events = createEngineEventCollector(clean, listener, channel?.findPlanWarning);
   const begin = performance.now();
   const watchdog = operation === "outputs" || operation === "cancel" ? undefined : startWatchdog();
   let opened = false;
   try {
     options.signal?.throwIfAborted();
     const found = await (openedStack ?? openPulumiStack(name, options));
-    const { isNew } = found;
+    const refresh = decideRefresh(operation, options);
+    const withVariables = withEngineVariables(found.stack, { ...watchdog?.env, ...channel?.env });
+    const explicit = refresh ? withVariables : withoutRefresh(withVariables);
     // The shared process is not used with ESC, because only a program that the engine starts inherits the ESC
     // variables.
-    const address = readEscDefinition(name, options) === undefined ? await options.program?.address : undefined;
-    const watched = watchdog ? withEngineVariables(found.stack, watchdog.env) : found.stack;
-    const stack = address === undefined ? watched : connectStackToProgram(watched, address);
+    const isShared = channel !== undefined && readEscDefinition(name, options) === undefined;
+    const address = isShared ? await options.program?.prepareRun?.(channel.env) : undefined;
+    const stack = address === undefined ? explicit : connectStackToProgram(explicit, address);
     opened = true;
-    if (operation === "destroy" || operation === "refresh" || (operation === "up" && options.refresh))
-      await (await import("./clusterGuard.ts")).assertStoredClusterIsOwn(name, found.stack, operation, options);
+    const guarded = selectGuard(operation, refresh, options);
+    if (guarded)
+      await (await import("./clusterGuard.ts")).assertStoredClusterIsOwn(name, found.stack, guarded, options);
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
-    const isPreview = operation === "preview";
-    const planned = createPlanRecorder();
+    const [planned, settings] = [createPlanRecorder(), createSettingsRecorder()];
     const target = isPreview
       ? import("../plan/planTarget.ts").then((targetModule) =>
           targetModule.identifyPlanTarget(name, options, found.stack.workspace),
@@ -148,41 +187,39 @@ export async function runOperation<T>(
     const onEvent = (event: EngineEvent) => {
       observeEvent(event);
       admission?.onEvent(event);
-      if (isPreview) planned.onEvent(event);
+      channel?.onEvent(event);
+      if (isPreview) for (const recorder of [planned, settings]) recorder.onEvent(event);
       events.onEvent(event);
     };
-    const value = await call(stack, { ...toEngineCall(options, onEvent), ...(signal ? { signal } : {}) }, isNew);
+    const engineCall = { ...toEngineCall({ ...options, refresh }, onEvent), ...(signal ? { signal } : {}) };
+    const value = await call(stack, engineCall);
     watchdog?.dismiss();
-    const { changes, steps, messages, changesOutputs, outputs, ...plans } = events.collected();
-    const { restartPlan, topicPlan, userPlan, volumePlan } = isPreview ? plans : EMPTY_SUMMARY;
+    if (isPreview && !channel?.isComplete()) throw new PlanMissingError(name);
+    const { changes, steps, messages, changesOutputs, outputs } = events.collected();
     const warnings = messages
       .filter(({ severity }) => severity === "warning")
-      .map((warning) => ({ ...warning, text: completeCommands(warning.text, name, options.target) }));
+      .map((warning) => ({ ...warning, text: complete(warning.text) }));
     const seconds = Math.round((performance.now() - begin) / 100) / 10;
-    const pending = isPreview || operation === "up" ? outputs?.["pending"] : undefined;
     const result: OperationResult = {
       stack: name,
       operation: operation as Operation,
       changes,
       steps,
       warnings,
-      restartPlan,
-      topicPlan,
-      userPlan,
-      settingsPlan: isPreview ? planned.settingsPlan().map(clean) : [],
+      ...toPlanFields(channel?.isComplete() === false ? undefined : (channel?.plans() ?? []), isPreview),
       ...planned.settingsOverview(),
-      volumePlan,
-      ...(Array.isArray(pending) ? { pending: pending.map((line) => clean(String(line))) } : {}),
       ...(isPreview ? { fingerprint: await computeFingerprint(found, target, planned) } : {}),
       isUpToDate: isPreview && steps.length === 0 && !changesOutputs,
       seconds,
     };
-    if (isPreview) previews.set(result, { opened: found, outputs });
+    if (isPreview) previews.set(result, { opened: found, outputs, settings: settings.settings() });
     return { value, result, outputs };
   } catch (error) {
     const context: EngineFailureContext = {
       stack: name,
       collected: opened ? events.collected() : EMPTY_SUMMARY,
+      plans: channel?.plans() ?? [],
+      refusals: channel?.refusals() ?? [],
       expectNoChanges: options.expectNoChanges ?? false,
       cancelled: options.signal?.aborted === true || (isEngineStopping() && !admission?.signal.aborted),
       backend: env["PULUMI_BACKEND_URL"] && clean(env["PULUMI_BACKEND_URL"]),
@@ -201,5 +238,6 @@ export async function runOperation<T>(
     pods?.stop();
     activity?.stop();
     admission?.stop();
+    channel?.close();
   }
 }

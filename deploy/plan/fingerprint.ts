@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
-import { type AppliedSettingsByPath, formatSettingChange } from "../../stacks/state/appliedSettings.ts";
+import type { AppliedSettingsByPath } from "../../stacks/state/appliedSettings.ts";
 import { isFinishedStashUrn, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { whyItMatters } from "./dataLoss.ts";
@@ -55,6 +55,22 @@ export function diffFingerprints(approved: string, now: string): FingerprintPart
   return PART_NAMES.filter((_, index) => before[index + 1] !== after[index + 1]);
 }
 
+/** Returns the parts that differ among those that need no preview. */
+export function diffPlanContext(approved: string, target: unknown, pulumiVersion: string): FingerprintPart[] {
+  const now = createPlanFingerprint({
+    target,
+    versions: readVersions(pulumiVersion),
+    settings: null,
+    state: null,
+    steps: null,
+  });
+  return diffFingerprints(approved, now).filter((part) => part === "target" || part === "versions");
+}
+
+/** @param changed what the program has found to differ from the confirmed plan (see stacks/plan/confirmed.ts) */
+export const toFingerprintPart = (changed: string): FingerprintPart =>
+  changed === "settings" || changed === "state" ? changed : "steps";
+
 export const describeFingerprintDiff = (parts: readonly FingerprintPart[]): string =>
   parts.map((part) => DIFFERENCE_MESSAGES[part]).join("; ");
 
@@ -67,8 +83,6 @@ interface ResourceState {
 export interface PlanRecorder {
   readonly onEvent: (event: EngineEvent) => void;
   readonly parts: () => Pick<Readonly<Record<FingerprintPart, unknown>>, "settings" | "state" | "steps">;
-  /** Returns one line for each setting that differs from the last applied value. A new stack has no lines. */
-  readonly settingsPlan: () => string[];
   readonly settingsOverview: () => Pick<OperationResult, "newStackPlan" | "disabledComponents">;
 }
 
@@ -98,7 +112,6 @@ export function createPlanRecorder(): PlanRecorder {
       after = parseFinishedUpdateRecord(next?.inputs?.input)?.settings;
     },
     parts: () => ({ settings: after, state: toUnorderedObject(currentByUrn), steps: toUnorderedObject(plannedByUrn) }),
-    settingsPlan: () => (before && after ? diffSettings(before, after) : []),
     settingsOverview: () => {
       if (after === undefined) return {};
       if (!wasDeployed) return { newStackPlan: describeNewStack(after) };
@@ -113,12 +126,6 @@ export function createPlanRecorder(): PlanRecorder {
 /** The order must not affect the digest, because the engine processes resources in parallel. */
 const toUnorderedObject = (map: ReadonlyMap<string, unknown>): unknown => Object.fromEntries(map);
 
-export const diffSettings = (before: AppliedSettingsByPath, after: AppliedSettingsByPath): string[] =>
-  [...new Set([...Object.keys(before), ...Object.keys(after)])]
-    .filter((path) => before[path] !== after[path])
-    .sort()
-    .map((path) => formatSettingChange(path, before, after));
-
 /**
  * Returns the versions of the software that produces the plan. The provider versions come from this package's
  * dependencies.
@@ -129,3 +136,8 @@ export function readPackageVersions(): Readonly<Record<string, string>> {
   const pulumiPackages = Object.entries(dependencies).filter(([name]) => name.startsWith("@pulumi/"));
   return { "kafka-platform": version, ...Object.fromEntries(pulumiPackages) };
 }
+
+export const readVersions = (pulumi: string): Readonly<Record<string, string>> => ({
+  ...readPackageVersions(),
+  pulumi,
+});

@@ -1,20 +1,54 @@
 /** Runs the reconcile Job's planner against Kafka during a preview, to find what the settings alone do not show. */
 import { clusterWideBrokerConfig } from "../../components/brokers/config/serverProperties.ts";
+import { formatSettingPath } from "../../components/shared/settings/path.ts";
 import { findBrokerConfigChanges } from "../../components/topics/job/applyBrokerConfig.ts";
 import { pinApprovals, planApprovedChanges } from "../../components/topics/job/approvedPlan.ts";
-import { formatDifferences, formatUnapprovedLoss } from "../../components/topics/job/differences.ts";
+import { formatKafkaValue, formatLossRemedy, formatUnapprovedLoss } from "../../components/topics/job/differences.ts";
 import { readActualTopics } from "../../components/topics/job/observe.ts";
 import type { UnapprovedLoss } from "../../components/topics/job/unapproved.ts";
 import { subjectOfLoss, topicOfLoss, UNDECLARED_TOPICS } from "../../components/topics/losses.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
-import type { LiveTopics } from "../../stacks/approvals/liveTopics.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
 import { COMPACTION_ENDED_RULE_ID, REPLICATION_CHANGED_RULE_ID } from "../../stacks/state/rules/topics.ts";
+import type { RefusedProblem } from "../engine/errors.ts";
 
-export interface LiveComparison extends LiveTopics {
-  /** The differences that the reconcile Job will leave alone or refuse. */
+export interface LiveComparison {
+  /** The losses that the change causes in Kafka, where the comparison of the settings lists another value or nothing. */
+  readonly corrections: readonly string[];
+  /** The id of each topic that the plan deletes or recreates. */
+  readonly topicIds: ReadonlyMap<string, string>;
+  /** The differences for which the reconcile Job would fail. */
+  readonly refusals: readonly RefusedProblem[];
+  /** The differences that the reconcile Job will leave alone. */
   readonly warnings: readonly string[];
+}
+
+export interface PlanToCompare {
+  /** The applied settings, and those of interrupted deployments. */
+  readonly earlier: readonly AppliedSettings[];
+  readonly planned: AppliedSettings;
+  /** The losses that the plan lists so far. */
+  readonly listed: readonly string[];
+  /** False if the plan is deployed with exactly these losses. */
+  readonly mayCorrect: boolean;
+}
+
+const TOPIC_REFUSED_RULE_ID = "topic-differs";
+
+const toRefusal = (topic: string, difference: TopicDifference, remedy: string): RefusedProblem => ({
+  rule: TOPIC_REFUSED_RULE_ID,
+  message: `The reconcile Job would refuse ${topic === UNDECLARED_TOPICS ? "a default of the brokers" : `topic ${topic}`}, so the deployment would fail.`,
+  path: topic === UNDECLARED_TOPICS ? "kafka" : formatSettingPath(["topics", "items", topic]),
+  found: `${difference.key} ${formatKafkaValue(difference.key, difference.found)} in Kafka`,
+  expected: `${formatKafkaValue(difference.key, difference.wanted)}, as the stack file specifies`,
+  remedy,
+});
+
+interface TopicDifference {
+  readonly key: string;
+  readonly found: string | number;
+  readonly wanted: string | number;
 }
 
 /** Returns a lookup for what the settings declare about the subject of a loss. */
@@ -31,14 +65,10 @@ function declaredValueLookup(settings: AppliedSettings): (loss: UnapprovedLoss) 
 /**
  * A loss becomes part of the plan only if the deployment changes that very setting. Otherwise every deployment would ask
  * to revert a manual change that it has nothing to do with.
- * @param earlier the applied settings, and those of interrupted deployments
- * @param listed the losses that the plan lists so far
  */
 export async function compareWithKafka(
   cluster: KafkaClusterClient,
-  earlier: readonly AppliedSettings[],
-  planned: AppliedSettings,
-  listed: readonly string[],
+  { earlier, planned, listed, mayCorrect }: PlanToCompare,
 ): Promise<LiveComparison> {
   const topics = planned.topics.items;
   const observed = await readActualTopics(cluster, new Set(topics.map(({ name }) => name)), []);
@@ -57,7 +87,7 @@ export async function compareWithKafka(
   const [before, after] = [earlier.map(declaredValueLookup), declaredValueLookup(planned)];
   const subjects = new Set(listed.map(subjectOfLoss));
   const first = await planWith(listed);
-  const corrections = first.unapproved
+  const corrections = (mayCorrect ? first.unapproved : [])
     .filter(
       (found) => subjects.has(subjectOfLoss(found.loss)) || before.some((lookUp) => lookUp(found) !== after(found)),
     )
@@ -65,18 +95,18 @@ export async function compareWithKafka(
   const lines = [...listed, ...corrections];
   const { plan, unapproved } = corrections.length === 0 ? first : await planWith(lines);
   const deletions = lines.filter((line) => /: (?:deleted|recreated)$/.test(subjectOfLoss(line)));
-  const refusals = [
-    ...plan.actions.filter(({ kind }) => kind === "refuse").flatMap(formatDifferences),
-    ...unapproved.filter(({ isRefused }) => isRefused).map(formatUnapprovedLoss),
-  ];
+  const pinned = pinApprovals(toApprovals(deletions), observed);
   return {
     corrections,
-    topicIds: pinApprovals(toApprovals(deletions), observed).flatMap(({ loss, topicId }) =>
-      topicId === undefined ? [] : [[topicOfLoss(loss), topicId] as const],
+    topicIds: new Map(
+      pinned.flatMap(({ loss, topicId }) => (topicId === undefined ? [] : [[topicOfLoss(loss), topicId]])),
     ),
-    warnings: [
-      ...refusals.map((line) => `The reconcile Job will refuse a topic, and the deployment will fail.\n${line}`),
-      ...unapproved.filter(({ isRefused }) => !isRefused).map(formatUnapprovedLoss),
+    refusals: [
+      ...plan.actions.flatMap((action) =>
+        action.kind === "refuse" ? toRefusal(action.topic, { ...action, key: action.field }, action.reason) : [],
+      ),
+      ...unapproved.flatMap((loss) => (loss.isRefused ? toRefusal(loss.topic, loss, formatLossRemedy(loss)) : [])),
     ],
+    warnings: unapproved.filter(({ isRefused }) => !isRefused).map(formatUnapprovedLoss),
   };
 }

@@ -1,108 +1,81 @@
 /**
- * Completes a plan with the values that Kafka really has, and passes them on to the plan's deployment. The modules that
- * contact Kafka are loaded only if the reconcile Job will run.
+ * Completes a plan with the values that Kafka really has. The program does not read Kafka itself, because plain `pulumi up`
+ * would then approve values that nobody has seen. The modules that contact Kafka are loaded only if the reconcile Job will run.
  */
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { topicOfLoss } from "../../components/topics/losses.ts";
+import { completeCommands } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
-import { LIVE_TOPICS_FILE_ENV, type LiveTopics, NO_LIVE_TOPICS } from "../../stacks/approvals/liveTopics.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { lookupTimeoutMs, resolveAccess, restorePlannedSettings } from "../affected/find.ts";
 import { asSentence } from "../affected/lookup.ts";
-import type { PlannedSettings } from "../affected/settingsRecorder.ts";
-import { withProgramProcess } from "../engine/programProcess.ts";
+import { RefusedByRuleError } from "../engine/errors.ts";
 import type { Message, OperationResult } from "../engine/results.ts";
-import type { DeployOptions } from "../engine/runOperation.ts";
+import { type DeployOptions, findCachedPreview } from "../engine/runOperation.ts";
 import type { LiveComparison } from "./liveComparison.ts";
-import { losses } from "./notices.ts";
 
 const RECONCILE_JOB_RESOURCE = "topics-reconcile";
-const NOTHING_FOUND: LiveComparison = { ...NO_LIVE_TOPICS, warnings: [] };
+const NOTHING_FOUND: LiveComparison = { corrections: [], topicIds: new Map(), refusals: [], warnings: [] };
 
-export interface PreviewRun {
-  readonly result: OperationResult;
-  readonly settings: PlannedSettings | undefined;
-}
-
-const liveTopicsByPlan = new WeakMap<OperationResult, LiveTopics>();
-
-/** Returns what the deployment of a plan must be told about Kafka, or undefined if the settings say it all. */
-export const findLiveTopics = (plan: OperationResult): LiveTopics | undefined => liveTopicsByPlan.get(plan);
-
-async function readKafka({ result, settings }: PreviewRun, options: DeployOptions): Promise<LiveComparison> {
-  const runsJob = result.steps.some(({ name }) => name === RECONCILE_JOB_RESOURCE);
-  return runsJob ? readKafkaDifferences(result.stack, settings, losses(result).lostData, options) : NOTHING_FOUND;
-}
-
-/**
- * It never fails, because the reconcile Job makes the same comparison before it deletes anything.
- * @param lostData the losses that the plan lists so far
- */
-export async function readKafkaDifferences(
-  stack: string,
-  settings: PlannedSettings | undefined,
-  lostData: readonly string[],
+/** It never fails, because the reconcile Job makes the same comparison before it deletes anything. */
+async function readKafka(
+  result: OperationResult,
   options: DeployOptions,
+  mayCorrect: boolean,
 ): Promise<LiveComparison> {
+  const settings = findCachedPreview(result)?.settings;
   const timeoutMs = lookupTimeoutMs(options);
-  if (settings === undefined || timeoutMs <= 0) return NOTHING_FOUND;
+  const runsJob = result.steps.some(({ name }) => name === RECONCILE_JOB_RESOURCE);
+  if (!runsJob || settings === undefined || timeoutMs <= 0) return NOTHING_FOUND;
+  const listed = result.platformPlans?.find(({ name }) => name === undefined)?.losses.map(({ line }) => line) ?? [];
   try {
     const { earlier, running, planned } = restorePlannedSettings(settings);
     const [{ withBrokerClient }, { compareWithKafka }, access] = await Promise.all([
       import("../cluster/direct/brokerClient.ts"),
       import("./liveComparison.ts"),
-      resolveAccess(stack, running, options),
+      resolveAccess(result.stack, running, options),
     ]);
     return await withBrokerClient(
       { access, settings: running },
-      (cluster) => compareWithKafka(cluster, earlier, planned, lostData),
-      {
-        timeoutMs,
-        signal: options.signal,
-      },
+      (cluster) => compareWithKafka(cluster, { earlier, planned, listed, mayCorrect }),
+      { timeoutMs, signal: options.signal },
     );
   } catch (error) {
     const warning = `The plan could not be compared with Kafka, so the reconcile Job will refuse a loss if Kafka has another value. ${asSentence(getErrorMessage(error))}`;
-    return { ...NOTHING_FOUND, warnings: lostData.length > 0 ? [warning] : [] };
+    return { ...NOTHING_FOUND, warnings: listed.length > 0 ? [warning] : [] };
   }
 }
 
-/** Calls `work` with options under which the program receives `live`. */
-export async function withLiveTopics<T>(
-  live: LiveTopics,
-  options: DeployOptions,
-  work: (options: DeployOptions) => Promise<T>,
-): Promise<T> {
-  const folder = mkdtempSync(join(tmpdir(), "kafka-platform-live-"));
-  const file = join(folder, "topics.json");
-  try {
-    writeFileSync(file, JSON.stringify(live));
-    // A shared program process cannot be used, because it was started without the variable.
-    return await withProgramProcess<DeployOptions, T>(
-      { ...options, env: { ...options.env, [LIVE_TOPICS_FILE_ENV]: file }, program: undefined },
-      work,
-    );
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
+const withTopicIds = (plan: PlatformPlan, topicIds: LiveComparison["topicIds"]): PlatformPlan => ({
+  ...plan,
+  losses: plan.losses.map((loss) => {
+    const topicId = plan.name === undefined ? topicIds.get(topicOfLoss(loss.line)) : undefined;
+    return topicId === undefined ? loss : { ...loss, topicId };
+  }),
+});
 
-/** Runs a preview, and runs it again with Kafka's values if they lead to other losses. */
-export async function previewWithLiveTopics(
+/**
+ * Compares a preview with Kafka, and previews again if Kafka's values lead to other losses.
+ * @throws RefusedByRuleError if the reconcile Job would refuse a topic
+ */
+export async function completeWithKafka(
+  first: OperationResult,
   options: DeployOptions & { readonly approved?: string },
-  runPreview: (options: DeployOptions) => Promise<PreviewRun>,
-): Promise<PreviewRun> {
-  const first = await runPreview(options);
-  const { warnings, corrections, topicIds } = await readKafka(first, options);
-  // An approver who could not reach Kafka has approved the plan without corrections.
-  const isApprovedAsItIs = options.approved !== undefined && options.approved === first.result.fingerprint;
-  const live = { corrections: isApprovedAsItIs ? [] : corrections, topicIds };
-  // The ids are left out of the plan and its fingerprint, for the same reason.
-  const run =
-    live.corrections.length === 0 ? first : await withLiveTopics({ ...live, topicIds: [] }, options, runPreview);
-  if (live.corrections.length + live.topicIds.length > 0) liveTopicsByPlan.set(run.result, live);
-  const added = warnings.map((text): Message => ({ severity: "warning", text }));
+  previewWith: (corrections: readonly string[]) => Promise<OperationResult>,
+): Promise<OperationResult> {
+  // An approver who could not reach Kafka has approved the plan without corrections. The topics' ids are not part of the
+  // fingerprint for the same reason.
+  const isApprovedAsItIs = options.approved !== undefined && options.approved === first.fingerprint;
+  const { corrections, topicIds, refusals, warnings } = await readKafka(first, options, !isApprovedAsItIs);
+  const complete = (text: string): string => completeCommands(text, first.stack, options.target);
+  if (refusals.length > 0)
+    throw new RefusedByRuleError(
+      first.stack,
+      refusals.map((problem) => ({ ...problem, remedy: complete(problem.remedy) })),
+    );
+  const result = corrections.length === 0 ? first : await previewWith(corrections);
   // The result must remain the same object, because it is the key of the cached preview.
-  Object.assign(run.result, { warnings: [...run.result.warnings, ...added] });
-  return run;
+  return Object.assign(result, {
+    platformPlans: result.platformPlans?.map((plan) => withTopicIds(plan, topicIds)),
+    warnings: [...result.warnings, ...warnings.map((text): Message => ({ severity: "warning", text }))],
+  });
 }

@@ -1,22 +1,28 @@
 /** Lists the manual changes that a plan undoes. The program reports the changes, and the steps show which objects are updated. */
-import { parseManualChangeWarning, type ReportedManualChange } from "../../stacks/state/manualEdits/warnings.ts";
+import type { ManualChange, ObjectReference } from "../../stacks/state/manualEdits/types.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
-import { changedResources, formatObjectLabel } from "./objectChanges.ts";
+import { changedResources } from "./objectChanges.ts";
 
-export function findUndoneChanges({ warnings }: OperationResult, step: Step): ReportedManualChange[] {
+const isStepOf = ({ kind, name, namespace }: ObjectReference, step: Step): boolean =>
+  step.type.endsWith(`:${kind}`) && name === step.objectName && (namespace ?? step.namespace) === step.namespace;
+
+export function findUndoneChanges({ platformPlans = [] }: OperationResult, step: Step): ManualChange[] {
   if (step.op !== "update" && step.op !== "replace") return [];
-  return warnings
-    .flatMap(({ text }) => parseManualChangeWarning(text) ?? [])
-    .filter(
-      ({ kind, name, namespace = step.namespace }) =>
-        step.type.endsWith(`:${kind}`) && name === step.objectName && namespace === step.namespace,
-    );
+  return platformPlans.flatMap(({ manualChanges }) => manualChanges).filter((change) => isStepOf(change, step));
 }
 
-export const formatUndoneChanges = (plan: OperationResult): string[] =>
-  changedResources(plan.steps).flatMap((step) =>
-    findUndoneChanges(plan, step).map(
-      ({ namespace, verb, path }) =>
-        `${formatObjectLabel(step)}${namespace === undefined ? "" : ` in namespace ${namespace}`}: the deployment ${verb} ${path}`,
+export function formatUndoneChanges(plan: OperationResult): string[] {
+  const changed = changedResources(plan.steps);
+  const recreated = (plan.platformPlans ?? [])
+    .flatMap(({ missingObjects }) => missingObjects)
+    .filter((object) => changed.some((step) => step.op === "create" && isStepOf(object, step)));
+  return [
+    ...recreated.map(
+      ({ kind, name, namespace }) =>
+        `${kind} ${name}${namespace === undefined ? "" : ` in namespace ${namespace}`}: the deployment recreates this missing object`,
     ),
-  );
+    ...changed
+      .flatMap((step) => findUndoneChanges(plan, step))
+      .map(({ title, effect, path }) => `${title}: the deployment ${effect} ${path}`),
+  ];
+}

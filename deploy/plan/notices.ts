@@ -1,25 +1,27 @@
 /** Collects what a plan removes, for all output formats: records, resources that hold data, access and safeguards. */
 import { withoutCurrentValue } from "../../components/topics/losses.ts";
-import { type DataAndAccessLossWarnings, isLossNotice, parseLossNotices } from "../../stacks/state/noticeText.ts";
+import { formatRemovalWarnings, type RemovalLines, toRemovalLines } from "../../stacks/plan/text.ts";
 import { type Colors, NO_COLORS } from "../colors.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
 import { losesData, whyItMatters } from "./dataLoss.ts";
 import { formatObjectLabel } from "./objectChanges.ts";
+import { parseRemovalWarnings } from "./releasedResults.ts";
 
 export const LOST_DATA_TITLE = "Data that is lost";
 
-export interface Losses extends DataAndAccessLossWarnings {
+export interface Losses extends RemovalLines {
   /** Whether `lostData` has any line. People must confirm such a plan by typing the stack's name. */
   readonly losesData: boolean;
 }
 
-type Plan = Pick<OperationResult, "steps" | "warnings">;
+type Plan = Pick<OperationResult, "steps" | "warnings" | "platformPlans">;
 
-const describeLossStep = (step: Step): string => `${step.op} ${formatObjectLabel(step)}: ${whyItMatters(step.type)}`;
+export const describeLossStep = (step: Step): string =>
+  `${step.op} ${formatObjectLabel(step)}: ${whyItMatters(step.type)}`;
 
 /** Returns what a preview would remove, or what a deployment removed. The lists are never truncated. */
-export function losses({ steps, warnings }: Plan): Losses {
-  const notices = parseLossNotices(warnings.map(({ text }) => text));
+export function losses({ steps, warnings, platformPlans }: Plan): Losses {
+  const notices = platformPlans ? toRemovalLines(...platformPlans) : parseRemovalWarnings(warnings);
   const lostData = [...notices.lostData, ...losesData(steps).map(describeLossStep)];
   return { losesData: lostData.length > 0, ...notices, lostData };
 }
@@ -41,6 +43,13 @@ export const formatPlanDataLosses = (plan: Plan, colors: Colors = NO_COLORS): st
     ...lines.map((line) => `  ${colors.danger(line)}`),
   ]);
 
+/** Returns the texts of the warnings, except those that repeat the sections about losses. */
+export function listOtherWarnings({ warnings, platformPlans }: Plan): string[] {
+  const removals = platformPlans?.map((plan) => toRemovalLines(plan)) ?? [parseRemovalWarnings(warnings)];
+  const repeated = new Set(removals.flatMap(formatRemovalWarnings));
+  return [...new Set(warnings.map(({ text }) => text))].filter((text) => !repeated.has(text));
+}
+
 /**
  * Returns a plan's warnings, topic lines and user lines, except the lines that {@link planDataLossSections} already
  * contains.
@@ -52,9 +61,9 @@ export function planLinesWithoutLossNotices(
   // The topic plan compares only the settings, so it may have the same loss with a value that Kafka does not have.
   const listedChanges = new Set([...listed].map(withoutCurrentValue));
   return {
-    warnings: [...new Set(plan.warnings.map(({ text }) => text))]
-      .filter((text) => !isLossNotice(text))
-      .flatMap((text) => text.split(/\n\s*/).map((line, index) => (index === 0 ? line : `  ${line}`))),
+    warnings: listOtherWarnings(plan).flatMap((text) =>
+      text.split(/\n\s*/).map((line, index) => (index === 0 ? line : `  ${line}`)),
+    ),
     topics: plan.topicPlan.filter((line) => !listedChanges.has(withoutCurrentValue(line))),
     users: (plan.userPlan ?? []).filter((line) => !listed.has(line)),
   };

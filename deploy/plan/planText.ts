@@ -16,7 +16,6 @@ import {
   STEP_SIGNS,
 } from "./objectChanges.ts";
 import { PART_TITLES, type PlanPart, pendingPart, summaryParts } from "./planParts.ts";
-import { isRestartLine } from "./podChanges.ts";
 
 export interface PlanFormatOptions {
   /** Lists every Kubernetes object and every setting that changes. */
@@ -32,6 +31,9 @@ interface Format {
 const MAX_SETTINGS = 15;
 /** If nothing else explains a plan, up to this many objects are listed without `--verbose`. */
 const MAX_UNEXPLAINED_OBJECTS = 10;
+
+/** Selects the lines that get the colour of a warning. */
+const isRestartLine = (line: string): boolean => /^\S.*(?<!\bno) restarts?\b/.test(line);
 
 /** Returns a heading and its indented lines as one block, or no block if there are no lines. */
 const section = (title: string, lines: readonly string[], colors: Colors): string[] =>

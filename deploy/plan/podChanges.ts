@@ -3,12 +3,15 @@
  * other workloads are read from the planned steps, which also show restarts that no setting causes, such as those for
  * new code of the agent.
  */
+
+import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { isInPodTemplate } from "../../stacks/apiServer/fieldConflicts.ts";
-import { poolLabel } from "../../stacks/state/pools/podSetLabels.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
+import { PLATFORM_RESOURCE_TYPE, resourceNamePrefix } from "../../stacks/state/read.ts";
+import { formatNoRestart, type PodSetChange } from "../../stacks/state/restartPlan.ts";
 import type { OperationResult, Step, StepPods } from "../engine/results.ts";
 import { isNodeSetStep } from "../progress/stepWords.ts";
-import { poolOfStep } from "./dataLoss.ts";
 import { findUndoneChanges } from "./manualChanges.ts";
 import { changedResources, formatObjectLabel } from "./objectChanges.ts";
 
@@ -48,39 +51,40 @@ function formatRestart({ op, diff }: Step, pods: StepPods, undoesEdits: boolean)
     : [`${subject} ${verb} because of ${reasons}`];
 }
 
-/** Returns the lines of `restartPlan` that are about a StatefulSet. They begin with its name, or list its pods. */
-const predictedLines = (restartPlan: readonly string[], { type, objectName }: Step): string[] =>
-  type.endsWith(":StatefulSet")
-    ? restartPlan.filter(
-        (line) => line.startsWith(`${objectName}: `) || /^\w+(?: \S+)?: (\S+)-\d+ /.exec(line)?.[1] === objectName,
-      )
-    : [];
+/** Returns what the program has planned for the StatefulSet of a step, if that is a set of Kafka or ZooKeeper nodes. */
+const findNodeSet = ({ platformPlans = [] }: OperationResult, step: Step): PodSetChange | undefined =>
+  platformPlans
+    .filter((plan) => isStatefulSetOf(plan, step))
+    .flatMap(({ restarts }) => restarts.nodeSets)
+    .find(({ name }) => name === step.objectName);
 
-/** Returns the label with which `restartPlan` refers to the pods of a step. */
-function planLabel(step: Step): string {
-  const pool = poolOfStep(step);
-  return pool === undefined ? step.name.replace(/-[^-]+$/, "") : poolLabel(pool);
-}
+/** The resources of a named platform have its component as their parent, and its name in front. */
+const isStatefulSetOf = ({ name }: PlatformPlan, { type, urn, ...step }: Step): boolean =>
+  type.endsWith(":StatefulSet") &&
+  (name === undefined ? !urn.includes(PLATFORM_RESOURCE_TYPE) : step.name.startsWith(resourceNamePrefix(name)));
 
-/** Whether a line of the section announces a restart. */
-export const isRestartLine = (line: string): boolean => /^\S.*(?<!\bno) restarts?\b/.test(line);
+const announcesKsqldbRestart = ({ platformPlans = [] }: OperationResult, step: Step): boolean =>
+  step.objectName === SHARED_SERVICES.ksqldb.app &&
+  platformPlans.some((plan) => isStatefulSetOf(plan, step) && plan.restarts.ksqldb.length > 0);
 
 export function formatPodChanges(plan: OperationResult): string[] {
   const { restartPlan, steps } = plan;
   const unpredicted = changedResources(steps).flatMap((step) => {
     if (step.pods === undefined) return [];
-    const predicted = predictedLines(restartPlan, step);
+    const nodeSet = findNodeSet(plan, step);
     const undoesEdits = findUndoneChanges(plan, step).some(isInPodTemplate);
     // A new template alone restarts no node, because the restart Job does only what `restartPlan` announces.
-    const isPredicted = predicted.some(isRestartLine) || (isNodeSetStep(step) && step.op === "update");
+    const isPredicted =
+      nodeSet?.restart === true || announcesKsqldbRestart(plan, step) || (isNodeSetStep(step) && step.op === "update");
     const restart = isPredicted ? [] : formatRestart(step, step.pods, undoesEdits);
-    const scaling = predicted.some((line) => /added|removed/.test(line)) ? [] : formatScaling(step.pods);
-    return restart.length + scaling.length === 0 ? [] : [{ step, restart, changes: [...restart, ...scaling] }];
+    const isScalingPredicted = nodeSet !== undefined && nodeSet.replicas[0] !== nodeSet.replicas[1];
+    const scaling = isScalingPredicted ? [] : formatScaling(step.pods);
+    return restart.length + scaling.length === 0 ? [] : [{ step, nodeSet, restart, changes: [...restart, ...scaling] }];
   });
   // The settings predict no restart if, for example, a StatefulSet is replaced.
-  const contradicted = unpredicted
-    .filter(({ restart }) => restart.length > 0)
-    .map(({ step }) => `${planLabel(step)}: no restart`);
+  const contradicted = unpredicted.flatMap(({ nodeSet, restart }) =>
+    nodeSet && restart.length > 0 ? formatNoRestart(nodeSet.label) : [],
+  );
   return [
     ...restartPlan.filter((line) => !contradicted.includes(line)),
     ...unpredicted.map(({ step, changes }) => `${formatObjectLabel(step)}: ${changes.join("; ")}`),

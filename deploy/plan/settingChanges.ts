@@ -1,21 +1,15 @@
 /** Selects the changed settings that no other section of a plan covers, so that no change goes unmentioned. */
 import { formatSettingPath, isJsonObject, parseSettingPath } from "../../components/shared/settings/path.ts";
+import { formatChangedSetting } from "../../stacks/plan/text.ts";
+import type { ChangedSetting } from "../../stacks/plan/types.ts";
 import type { OperationResult } from "../engine/results.ts";
-import { losses } from "./notices.ts";
 import { isKubernetesObject } from "./objectChanges.ts";
 
-interface SettingChange {
-  readonly path: string;
+interface SettingChange extends ChangedSetting {
   readonly keys: readonly string[];
-  /** The values are JSON, or {@link UNSET}. */
-  readonly before: string;
-  readonly after: string;
 }
 
 const UNSET = "none";
-const QUOTED = String.raw`"(?:[^"\\]|\\.)*"`;
-/** Matches a line of `settingsPlan`. Quoted keys and values may contain any character. */
-const CHANGE_LINE = new RegExp(String.raw`^((?:[^\s"]|${QUOTED})+): ((?:[^"→]|${QUOTED})+) → (.+)$`);
 const MAX_VALUE_CHARS = 60;
 
 /** The fields of a topic and of a user that the sections on topics and users describe. */
@@ -27,11 +21,6 @@ const TOPIC_PLAN_FIELDS: readonly string[] = [
   "state",
 ];
 const USER_PLAN_FIELDS: readonly string[] = ["grants", "acls", "lent", "state"];
-
-function parseChange(line: string): SettingChange | undefined {
-  const [, path, before = "", after = ""] = CHANGE_LINE.exec(line) ?? [];
-  return path === undefined ? undefined : { path, keys: parseSettingPath(path), before, after };
-}
 
 function parseFields(value: string): Readonly<Record<string, unknown>> {
   try {
@@ -126,9 +115,12 @@ function formatChange(change: SettingChange, maxValueChars: number): string {
  * settings often change as a side effect, for example with the number of brokers. If nothing else changes, it names them.
  */
 export function formatOtherSettings(plan: OperationResult, isShort: boolean): string[] {
-  const { settingsPlan = [], restartPlan, userPlan = [], disabledComponents = [] } = plan;
-  const parsed = settingsPlan.map(parseChange);
-  const all = parsed.filter((change) => change !== undefined);
+  const { platformPlans, settingsPlan = [], restartPlan, userPlan = [], disabledComponents = [] } = plan;
+  // The result of an earlier release has only the lines.
+  if (platformPlans === undefined) return [...settingsPlan];
+  const all = platformPlans.flatMap(({ settings }) =>
+    settings.map((change): SettingChange => ({ ...change, keys: parseSettingPath(change.path) })),
+  );
   const hasEntries = ({ path }: SettingChange): boolean => all.some((other) => isBelow(other.path, path));
   const isPlaceholder = ({ before, after }: SettingChange, value: string): boolean =>
     [before, after].includes(UNSET) && [before, after].includes(value);
@@ -138,13 +130,13 @@ export function formatOtherSettings(plan: OperationResult, isShort: boolean): st
   );
   const switchedOff = meaningful.filter((change) => switchesOn(change) === false);
   const listed = new Set(restartPlan.map((line) => line.trim()));
-  const { disabledSafeguards } = losses(plan);
+  const safeguards = platformPlans.flatMap((platform) => platform.safeguards);
   const remaining = withoutCoveredUsers(meaningful, userPlan)
     .flatMap((change) => (entryName(change, "topics") === undefined ? [change] : splitTopicChange(change)))
     .filter(
       (change) =>
-        !listed.has(`${change.path}: ${change.before} → ${change.after}`) &&
-        !disabledSafeguards.some((line) => line.startsWith(`${change.path}: `)) &&
+        !listed.has(formatChangedSetting(change)) &&
+        !safeguards.some(({ setting }) => setting === change.path) &&
         !switchedOff.some(({ path }) => isBelow(change.path, path)),
     );
   const isInactive = ({ keys: [section = ""] }: SettingChange): boolean =>
@@ -158,7 +150,6 @@ export function formatOtherSettings(plan: OperationResult, isShort: boolean): st
       ...active.filter((change) => switchesOn(change) !== undefined),
       ...active.filter((change) => switchesOn(change) === undefined),
     ].map((change) => formatChange(change, isShort ? MAX_VALUE_CHARS : Infinity)),
-    ...settingsPlan.filter((line, index) => parsed[index] === undefined && !listed.has(line)),
     ...(inactive.length > 0 ? [`settings of components that are switched off: ${inactive.join(", ")}`] : []),
   ];
 }

@@ -1,19 +1,27 @@
 /**
  * The library's public `up`. An unattended deployment asks for no confirmation, so its log must show what it deletes.
  */
-import { isLossNotice } from "../../stacks/state/noticeText.ts";
+import { formatRemovalWarnings, toRemovalLines } from "../../stacks/plan/text.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import * as operations from "../engine/operations.ts";
-import type { DeployEvent, UpResult } from "../engine/results.ts";
+import type { UpResult } from "../engine/results.ts";
+import type { RunOptions } from "../engine/runOperation.ts";
 
 /**
  * Deploys the stack. Before anything changes, it prints any lost data, revoked access and disabled safeguards to
  * standard error.
  */
 export function up(stack: string, options: operations.UpOptions = {}): Promise<UpResult> {
-  const onEvent = (event: DeployEvent): void => {
-    if (event.kind === "message" && isLossNotice(event.message.text))
-      process.stderr.write(`Stack "${stack}": ${event.message.text}\n`);
-    options.onEvent?.(event);
+  const onPlan = (plan: PlatformPlan): void => {
+    for (const text of formatRemovalWarnings(toRemovalLines(plan))) process.stderr.write(`Stack "${stack}": ${text}\n`);
   };
-  return operations.up(stack, { ...options, onEvent });
+  const printing: operations.UpOptions & Pick<RunOptions, "onPlan"> = { ...options, onPlan };
+  return operations.up(stack, printing);
 }
+
+/** @deprecated Use {@link up} with `dataLoss: "allow"`, which this function calls. */
+export const deployPreparedStack = (
+  stack: string,
+  options: operations.DeployOptions,
+  _prepared: object,
+): Promise<UpResult> => up(stack, { ...options, dataLoss: "allow" });

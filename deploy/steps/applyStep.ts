@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { errorInStackFile } from "../../stacks/settings/files/problemFile.ts";
 import { requireStackFile } from "../engine/engine.ts";
+import { NotApprovedError, RefusedByRuleError, StackLockedError } from "../engine/errors.ts";
 import { loadStackSettings, readProjectName } from "../stackSettings.ts";
 import { differsOnlyByChanges, editStackFile } from "./edit.ts";
 import { withEditedCopy } from "./stackFileCopy.ts";
@@ -40,6 +41,9 @@ export async function applyProcedureStep(
     await withEditedCopy(file, changes, (copy) => loadStackSettings(stack, { file: copy }));
     await apply(writeStep);
   } catch (error) {
+    // The next `up` would otherwise take a step that this command has reported as not taken.
+    const isUntouched = [NotApprovedError, RefusedByRuleError, StackLockedError].some((kind) => error instanceof kind);
+    if (isUntouched && readFileSync(file, "utf8") === edited) writeFileSync(file, bytes);
     // The problems must refer to the user's file, because the copies no longer exist.
     throw errorInStackFile(error, { stack, file, project });
   }

@@ -15,16 +15,18 @@ import { listVolumeSizes } from "../../components/shared/statefulSets.ts";
 import { hasPools } from "../../kafka/brokers/ids.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import { DAY_MS, formatBytes } from "../../kafka/values/units.ts";
+import { formatChangedSetting, toRemovalLines } from "../../stacks/plan/text.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { createVolumeReplacementClient, type VolumeReplacementClient } from "../cluster/newVolumes.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
-import { VolumeChangeRejectedError } from "../engine/errors.ts";
+import { NotApprovedError, VolumeChangeRejectedError } from "../engine/errors.ts";
 import * as operations from "../engine/operations.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { type CommandPause, createCommandPause } from "../pause/commandPause.ts";
-import { isRestartLine } from "../plan/podChanges.ts";
+import { diffFingerprints } from "../plan/fingerprint.ts";
 import { withOverriddenSettings } from "../settingsOverrides.ts";
 import { findTemplateEditBlockers } from "./templateEdits.ts";
 
@@ -40,9 +42,9 @@ export interface VolumeReplacementContext extends UserPrompts {
   readonly cluster: VolumeReplacementClient;
   readonly pause: CommandPause;
   /** Previews the stack file, overriding the rules that refuse volume changes. */
-  readonly preview: () => Promise<Partial<Pick<OperationResult, "settingsPlan" | "restartPlan">>>;
+  readonly preview: () => Promise<OperationResult>;
   /** Refreshes and deploys the stack, with the same rule overrides. */
-  readonly up: () => Promise<unknown>;
+  readonly up: (plan: OperationResult) => Promise<unknown>;
 }
 
 const RUNBOOK_HINT = "docs/runbooks/volumes.md shows how to replace the volumes manually";
@@ -121,6 +123,9 @@ function formatVolumePlan(
   ].join("\n");
 }
 
+const restartsPods = ({ restarts: { nodeSets, ksqldb, later } }: PlatformPlan): boolean =>
+  nodeSets.some(({ restart }) => restart) || ksqldb.length + later.length > 0;
+
 /** It asks first, because a dry run must end before anything changes. */
 async function endLeftOverPause({ pause, confirm }: VolumeReplacementContext): Promise<void> {
   if (!(await pause.isLeftOver())) return;
@@ -158,10 +163,19 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   // Every check that can reject the change runs before the StatefulSet is deleted.
   if (storage.class && !(await cluster.hasClass(storage.class)))
     refuse([`kafka.storage.class: found ${JSON.stringify(storage.class)}, expected a StorageClass of the cluster`]);
-  const { settingsPlan = [], restartPlan = [] } = await change.preview();
-  const changes = settingsPlan.filter((line) => !line.startsWith("allowUnsafe:"));
-  const others = changes.filter((line) => !line.startsWith("kafka.storage."));
+  const previewed = await change.preview();
+  const { platformPlans = [] } = previewed;
+  const changes = platformPlans.flatMap((platform) => platform.settings).filter(({ path }) => path !== "allowUnsafe");
+  const others = changes.filter(({ path }) => !path.startsWith("kafka.storage.")).map(formatChangedSetting);
   refuse(others.map((line) => `the stack file also changes ${line}; deploy that change separately with \`up\``));
+  // An interrupted deployment may have raised a retention, for example, which this deployment would lower again.
+  const { lostData, revokedAccess } = toRemovalLines(...platformPlans);
+  refuse(
+    [...lostData, ...revokedAccess].map(
+      (line) =>
+        `the deployment would also cause "${line}"; first confirm that with \`up\` and the deployed kafka.storage`,
+    ),
+  );
   const plan = expectOutcome(await cluster.run({ ...wanted, action: "check" }), "planned");
   const set = await cluster.readSet();
   const isDue = plan.claims.length > 0 || changes.length > 0 || set === undefined;
@@ -174,17 +188,21 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   if (isOutdated && set) refuse(findTemplateEditBlockers(set, settings));
   const deploys = isOutdated || changes.length > 0;
   // A new release or an interrupted deployment restarts pods although no setting changes.
-  const restarts = deploys && restartPlan.some(isRestartLine);
+  const restarts = deploys && platformPlans.some(restartsPods);
   if (isOutdated)
     say(`StatefulSet ${wanted.set} is recreated with new claim templates.${restarts ? "" : " Its pods keep running."}`);
-  if (restarts) say(["The deployment also restarts pods:", ...restartPlan].join("\n  "));
+  if (restarts) say(["The deployment also restarts pods:", ...previewed.restartPlan].join("\n  "));
   if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");
+  // The deployment would notice a change too, but only after the StatefulSet has been deleted.
+  const current = await change.preview();
+  const differs = diffFingerprints(previewed.fingerprint ?? "", current.fingerprint ?? "");
+  if (differs.length > 0) throw new NotApprovedError(current.stack, differs, current);
   // The repair would recreate the old StatefulSet, and a commit could restart brokers while one has an empty volume.
   await change.pause.during(async () => {
     if (isOutdated) await cluster.orphanPods();
     if (deploys)
-      await change.up().catch((error: unknown) => {
+      await change.up(previewed).catch((error: unknown) => {
         say(`! No claim was deleted, but StatefulSet ${wanted.set} may be missing. Run the same command again soon.`);
         throw error;
       });
@@ -231,7 +249,7 @@ export async function replaceStackVolumes(
       cluster: createVolumeReplacementClient(access, { ...applied, kubernetes: settings.kubernetes }, dialogue.say),
       pause: createCommandPause(target, "migrate volumes", engine.target),
       preview: () => operations.preview(stack, { ...options, configFile }),
-      up: () => up({ ...options, configFile, refresh: true }),
+      up: (plan) => up({ ...options, configFile, plan, refresh: true }),
     }),
   );
 }

@@ -18,10 +18,11 @@ const SECRET_VALUE = /-----BEGIN [A-Z ]*PRIVATE KEY-----|(?:password|secret)\s*=
 export const REDACTED_PLACEHOLDER = "(not shown)";
 /**
  * Patterns for secrets in free text. The first group captures the text before the secret. They must not match a setting
- * path that ends in such a word, as in an error's `backup.secret: found …` or a plan's `backup.secret: null → …`.
+ * path or a topic that ends in such a word, as in an error's `backup.secret: found …`, a plan's `backup.secret: null → …`
+ * or a Job's `auth.token: deleted, …`.
  */
 const SECRETS_IN_TEXT: readonly RegExp[] = [
-  /((?:password|passwd|passphrase|secret|token)["']?\s*[=:]\s*)(?!found |(?<=\.secret: )(?:null|none|"[^"]*") → |["']?(?:\(not shown\)|\$\{))(?:"[^"]*"|'[^']*'|[^\s"',;]+)/gi,
+  /((?:password|passwd|passphrase|secret|token)["']?\s*[=:]\s*)(?!found |(?<=: )(?:deleted|recreated|Kafka has|tiered storage|partitions:|(?:retention|delete|min|cleanup)\.[a-z.]+)[ ,:]|(?<=\.secret: )(?:null|none|"[^"]*") → |["']?(?:\(not shown\)|\$\{))(?:"[^"]*"|'[^']*'|[^\s"',;]+)/gi,
   // The scheme's length is limited, because otherwise a long text would be rescanned from each of its words.
   /(\b[a-z][a-z\d+.-]{0,30}:\/\/[^\s:@/]*:)[^\s/]+(?=@)/gi,
   /(\bhttps:\/\/hooks\.[^\s/"']+\/)[^\s"']+/gi,

@@ -4,9 +4,10 @@ import type { Settings } from "../../components/settings.ts";
 import { ALWAYS_ERROR } from "../../components/shared/rule.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { type AppliedSettingsByPath, readAppliedValue } from "../state/appliedSettings.ts";
-import { DELETION_PROTECTION_OFF } from "../state/noticeText.ts";
 
 const PATH = "allowDataLoss";
+
+export const DELETION_PROTECTION_OFF = "deletionProtection: switched off, so the stack can be destroyed";
 
 /**
  * Returns the entries that the last finished deployment did not have. Entries are counted, so that a second copy of a

@@ -2,18 +2,16 @@
 import type { Settings } from "../../components/settings.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { LossApproval, PlanApprovals } from "../../components/topics/approvals.ts";
-import { subjectOfLoss, topicOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
-import { findDataAndAccessLosses } from "../state/notices.ts";
-import type { DataAndAccessLossWarnings } from "../state/noticeText.ts";
+import { subjectOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
+import type { Loss, Removals } from "../plan/types.ts";
 import type { PreviousUpdate } from "../state/read.ts";
+import { type DeclaredRemovals, findRemovals } from "../state/removals.ts";
 import { findApprovalProblems, findNewEntries } from "./allowDataLoss.ts";
 import { findInheritedLosses } from "./inheritedLosses.ts";
-import { type LiveTopics, NO_LIVE_TOPICS, readLiveTopicsFile } from "./liveTopics.ts";
 import { nextApprovals } from "./nextApprovals.ts";
 import { possibleLossMatcher } from "./possibleLosses.ts";
 
-export interface PlannedLosses {
-  readonly notices: DataAndAccessLossWarnings;
+export interface PlannedLosses extends Removals {
   /** The approvals for the rollout record, or undefined if no plan of the stack has ever had any. */
   readonly approvals: PlanApprovals | undefined;
   readonly problems: readonly SettingsProblem[];
@@ -27,48 +25,66 @@ function correctLines(lines: readonly string[], corrections: readonly string[]):
   ];
 }
 
-/**
- * The comparison of the settings assumes that nobody has changed Kafka by hand. A new entry of `allowDataLoss` can state
- * another current value, and a value that the preview has read from Kafka overrides both.
- * @param hasVolumes see {@link findDataAndAccessLosses}
- * @param live the deploy library reads Kafka only for the unnamed platform
- */
+export interface LossSources {
+  /** The losses that the preview has read from Kafka. */
+  readonly corrections?: readonly string[] | undefined;
+  /** The losses that somebody has confirmed. They replace all other sources. */
+  readonly confirmed?: readonly Loss[] | undefined;
+}
+
+/** @param hasVolumes see {@link findRemovals} */
 export function planLosses(
   previous: PreviousUpdate,
   settings: Settings,
   hasVolumes: boolean,
-  live: LiveTopics = previous.name === undefined ? readLiveTopicsFile() : NO_LIVE_TOPICS,
+  { corrections = [], confirmed }: LossSources = {},
 ): PlannedLosses {
-  const notices = findDataAndAccessLosses(previous, settings, hasVolumes);
-  const isPossible = possibleLossMatcher(settings);
+  const { losses: declared, ...others } = findRemovals(previous, settings, hasVolumes);
   // Without applied settings nothing shows which entries were used before, for example before a reinstall. An unattended
   // first deployment therefore deletes nothing.
   const { applied } = previous;
   const entries = applied ? findNewEntries(applied, settings) : [];
-  const declared = applied === undefined && settings.unattended ? [] : notices.lostData;
-  const corrections = live.corrections.filter(isPossible);
-  const corrected = correctLines(correctLines(declared, entries.filter(isPossible)), corrections);
+  const deletesNothing = applied === undefined && settings.unattended;
+  const losses =
+    confirmed ?? completeLosses(previous, settings, { declared: deletesNothing ? [] : declared, entries, corrections });
+  const approvals = losses
+    .filter(({ isApproval }) => isApproval)
+    .map(({ line: loss, topicId }): LossApproval => (topicId === undefined ? { loss } : { loss, topicId }));
+  const lines = losses.map(({ line }) => line);
+  return {
+    ...others,
+    losses,
+    approvals: nextApprovals(previous, settings, approvals),
+    problems: findApprovalProblems(lines, entries, settings),
+  };
+}
+
+interface KnownLosses {
+  readonly declared: DeclaredRemovals["losses"];
+  /** The new entries of `allowDataLoss`. */
+  readonly entries: readonly string[];
+  readonly corrections: readonly string[];
+}
+
+/**
+ * The comparison of the settings assumes that nobody has changed Kafka by hand. A new entry of `allowDataLoss` can state
+ * another current value, and a value that the preview has read from Kafka overrides both.
+ */
+function completeLosses(previous: PreviousUpdate, settings: Settings, known: KnownLosses): Loss[] {
+  const isPossible = possibleLossMatcher(settings);
+  const causes = new Map(known.declared.map(({ line, causedBy }) => [line, causedBy]));
+  const corrections = known.corrections.filter(isPossible);
+  const corrected = correctLines(correctLines([...causes.keys()], known.entries.filter(isPossible)), corrections);
   // If the preview has corrected a topic's line, the topic has its own value in Kafka and does not inherit the default.
   const correctedSubjects = new Set(corrections.map(subjectOfLoss));
-  const declaredLines = new Set(declared);
+  const undeclared = corrected.filter((line) => !causes.has(line));
   const inherited = new Set(
-    findInheritedLosses(
-      previous,
-      settings,
-      corrected.filter((line) => !declaredLines.has(line)),
-    ).filter((line) => !correctedSubjects.has(subjectOfLoss(line))),
+    findInheritedLosses(previous, settings, undeclared).filter((line) => !correctedSubjects.has(subjectOfLoss(line))),
   );
-  const lostData = correctLines(corrected, [...inherited]);
-  // The Job checks an inherited loss only once, with the line about the default.
-  const checked = lostData.filter((line) => isPossible(line) && !inherited.has(line));
-  const topicIds = new Map(live.topicIds);
-  const losses = checked.map((loss): LossApproval => {
-    const topicId = topicIds.get(topicOfLoss(loss));
-    return topicId === undefined ? { loss } : { loss, topicId };
-  });
-  return {
-    notices: { ...notices, lostData },
-    approvals: nextApprovals(previous, settings, losses),
-    problems: findApprovalProblems(lostData, entries, settings),
-  };
+  return correctLines(corrected, [...inherited]).map((line) => ({
+    line,
+    causedBy: causes.get(line) ?? "reconcile",
+    // The Job checks an inherited loss only once, with the line about the default.
+    isApproval: isPossible(line) && !inherited.has(line),
+  }));
 }

@@ -9,6 +9,7 @@ import { certManager } from "../../components/certificates/index.ts";
 import type { Settings } from "../../components/settings.ts";
 import { type RuleFinding, SettingsError } from "../../components/shared/settings/problem.ts";
 import { unitTestMonitor } from "../../components/shared/testing/pulumiMocks.ts";
+import { refusePlatform } from "../plan/refusal.ts";
 import type { ProviderConfig } from "../state/engineCalls.ts";
 import { objectRefKey, objectsOutsideOwnNamespace, settingPathForObject } from "../state/foreignObjects.ts";
 import { isSameCluster } from "./lookups.ts";
@@ -67,7 +68,7 @@ export function reservePlatformName(name: string | undefined): void {
 }
 
 const nameError = (rule: string, finding: Omit<RuleFinding, "path">): pulumi.RunError =>
-  new pulumi.RunError(new SettingsError([{ rule, severity: "error", path: "name", ...finding }]).message);
+  refusePlatform(new SettingsError([{ rule, severity: "error", path: "name", ...finding }]));
 
 /**
  * How long a deployment waits for another platform to start its checks. The wait is limited because that platform may

@@ -3,12 +3,12 @@ import type { Settings } from "../../components/settings.ts";
 import { withoutCurrentValue } from "../../components/topics/losses.ts";
 import { findNewEntries } from "../approvals/allowDataLoss.ts";
 import { possibleLossMatcher } from "../approvals/possibleLosses.ts";
-import { findDataAndAccessLosses } from "../state/notices.ts";
 import type { PreviousUpdate } from "../state/read.ts";
+import { findRemovals } from "../state/removals.ts";
 
 export function withoutHeldApprovals(previous: PreviousUpdate, mixed: Settings, wanted: Settings): Settings {
   const declaredBy = (settings: Settings): Set<string> =>
-    new Set(findDataAndAccessLosses(previous, settings).lostData.map(withoutCurrentValue));
+    new Set(findRemovals(previous, settings).losses.map(({ line }) => withoutCurrentValue(line)));
   const [declaredNow, declaredLater] = [declaredBy(mixed), declaredBy(wanted)];
   const [isPossibleNow, isPossibleLater] = [possibleLossMatcher(mixed), possibleLossMatcher(wanted)];
   // An entry can also approve a loss that only Kafka's own values reveal.

@@ -13,8 +13,8 @@ import { isUnfinished, unfinishedNodeSettings } from "../state/interrupted.ts";
 import { planPodChangesIfKnown } from "../state/interruptedPods.ts";
 import { readRolledOutTemplates } from "../state/livePods/sets.ts";
 import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
-import { findDataAndAccessLosses } from "../state/notices.ts";
 import type { PreviousUpdate } from "../state/read.ts";
+import { findRemovals } from "../state/removals.ts";
 import { planPodChanges } from "../state/restartPlan.ts";
 import { enforceChangeRules } from "../state/rules/check.ts";
 import type { UsedIdentities } from "../state/usedIdentities/format.ts";
@@ -22,7 +22,7 @@ import { hasRestartBegun, hasSettled } from "./begunRestart.ts";
 import { withoutHeldApprovals } from "./heldApprovals.ts";
 import { holdEverything, takeSafeSections } from "./mixedSettings.ts";
 import { formatPending } from "./pending.ts";
-import { isSwitchedOn, KEEP_WAITING_ENV, NOW_ENV } from "./switches.ts";
+import { isSwitchedOn, NOW_ENV } from "./switches.ts";
 
 export interface HeldDeployment {
   /** The settings to deploy instead of those of the stack file. */
@@ -37,6 +37,8 @@ export interface HeldDeployment {
 
 export interface HoldContext {
   readonly now: Date;
+  /** Holds the restarts although a window is open, because the confirmed plan was made before it opened. */
+  readonly keepsWaiting?: boolean;
   /** The identities that earlier deployments have used. */
   readonly used: UsedIdentities | undefined;
   /** Lists the running objects. It is called only after an unfinished deployment. */
@@ -63,14 +65,14 @@ function holds(condition: () => boolean): boolean {
 export async function holdRestarts(
   previous: PreviousUpdate,
   loaded: WantedSettings,
-  { now, used, listLiveObjects }: HoldContext,
+  { now, keepsWaiting = false, used, listLiveObjects }: HoldContext,
 ): Promise<HeldDeployment | undefined> {
   const { applied } = previous;
   const wanted = loaded.settings;
   const { maintenance } = wanted;
   if (applied === undefined || isSwitchedOn(NOW_ENV)) return undefined;
   const isOpen = isWindowOpen(maintenance, now);
-  if (isOpen && !isSwitchedOn(KEEP_WAITING_ENV)) return undefined;
+  if (isOpen && !keepsWaiting) return undefined;
 
   const live = isUnfinished(previous) ? await listLiveObjects().catch(() => []) : [];
   const rolledOut = readRolledOutTemplates(live);
@@ -107,7 +109,7 @@ export async function holdRestarts(
         : `this release of kafka-platform changes the pod template of ${unavoidable.name}`,
     );
 
-  const lossesOf = (from: PreviousUpdate, to: Settings) => findDataAndAccessLosses(from, to).lostData;
+  const lossesOf = (from: PreviousUpdate, to: Settings) => findRemovals(from, to).losses.map(({ line }) => line);
   const wantedLosses = new Set(lossesOf(previous, wanted));
   const listErrors = (settings: Settings): string[] =>
     loaded

@@ -1,7 +1,8 @@
 /** Describes a change that waits for a maintenance window, for the output `pending`. */
 import type { Settings } from "../../components/settings.ts";
+import { toRemovalLines } from "../plan/text.ts";
 import { flattenAppliedSettings, formatSettingChange } from "../state/appliedSettings.ts";
-import { findDataAndAccessLosses } from "../state/notices.ts";
+import { findRemovals } from "../state/removals.ts";
 import { formatRestartPlan, planPodChanges } from "../state/restartPlan.ts";
 import { listChangedPaths } from "./mixedSettings.ts";
 
@@ -23,7 +24,7 @@ export function formatPending(until: string, deployed: Settings, wanted: Setting
     .map((path) => formatSettingChange(path, applied, next))
     .filter((line) => !reasons.has(line));
   const omitted = others.length - MAX_SETTINGS;
-  const { lostData, revokedAccess } = findDataAndAccessLosses({ applied }, wanted);
+  const { lostData, revokedAccess } = toRemovalLines(findRemovals({ applied }, wanted));
   return [
     `waiting for ${until}`,
     ...formatRestartPlan(changes),

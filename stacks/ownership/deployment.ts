@@ -129,6 +129,10 @@ function occupiedError({ namespace }: Settings, evidence: string, mayBeOwn: bool
   };
 }
 
+/** Whether a warning of {@link assertOwnCluster} means that the selected cluster may not be the stack's own. */
+export const doubtsCluster = ({ rule }: SettingsProblem): boolean =>
+  rule === "cluster-not-identified" || rule === "stack-not-in-cluster";
+
 const notIdentifiedWarning = (reason: string): SettingsProblem => ({
   rule: "cluster-not-identified",
   severity: "warning",

@@ -60,9 +60,10 @@ export const formatSettingChange = (
   path: string,
   before: AppliedSettingsByPath,
   after: AppliedSettingsByPath,
-): string => `${path}: ${displayValue(path, before[path])} → ${displayValue(path, after[path])}`;
+): string => `${path}: ${displaySettingValue(path, before[path])} → ${displaySettingValue(path, after[path])}`;
 
-function displayValue(path: string, value: string | undefined): string {
+/** Returns a stored value as JSON with its secrets hidden, or `none`. */
+export function displaySettingValue(path: string, value: string | undefined): string {
   if (value === undefined) return "none";
   try {
     const shown = redactSettingValue(parseSettingPath(path), JSON.parse(value));

@@ -345,6 +345,14 @@ const resourceUrn = ({ name, urnStart }: PlatformLocation, type: string, id: str
 const readStashInput = (resources: StateResources, location: PlatformLocation, name: string): unknown =>
   pulumi.runtime.unwrapRpcSecret(resources[resourceUrn(location, STASH_TYPE, name)]?.outputs?.["input"]);
 
+/** Returns the platform that a URN belongs to, if the URN is that of a platform's `steps` Stash. */
+export function platformOfRolloutStash(urn: string): Pick<PlatformLocation, "name"> | undefined {
+  if (urn.endsWith(`::${STASH_TYPE}::${ROLLOUT_STASH_NAME}`)) return { name: undefined };
+  const [, resourceName] = urn.split(`${PLATFORM_RESOURCE_TYPE}$${STASH_TYPE}::`);
+  const suffix = `-${ROLLOUT_STASH_NAME}`;
+  return resourceName?.endsWith(suffix) ? { name: resourceName.slice(0, -suffix.length) } : undefined;
+}
+
 /** Whether a URN is that of the unnamed platform's `applied` Stash, which {@link parseFinishedUpdateRecord} reads. */
 export const isFinishedStashUrn = (urn: string): boolean =>
   urn.endsWith(`::${STASH_TYPE}::${FINISHED_UPDATE_STASH_NAME}`);

@@ -26,16 +26,15 @@ const OFFSETS_RETENTION = "offsets.retention.minutes";
 export const offsetRetentionMs = (settings: AppliedSettings): number =>
   Number(brokerPropertyMap(settings).get(OFFSETS_RETENTION)) * 60_000;
 
-/**
- * Lists the data loss that a change of the brokers' defaults causes. It affects consumer offsets and every undeclared
- * topic, whoever created it.
- */
-export function findBrokerConfigLosses(previous: AppliedSettings, next: AppliedSettings): string[] {
-  const topicLosses = findDefaultLosses(effectiveTopicConfig(previous), effectiveTopicConfig(next)).map(
+/** Lists the records that a change of the brokers' defaults deletes in every undeclared topic, whoever created it. */
+export const findBrokerDefaultLosses = (previous: AppliedSettings, next: AppliedSettings): string[] =>
+  findDefaultLosses(effectiveTopicConfig(previous), effectiveTopicConfig(next)).map(
     ({ text }) => `${UNDECLARED_TOPICS}: ${text}`,
   );
+
+export function findOffsetLosses(previous: AppliedSettings, next: AppliedSettings): string[] {
   const [before, after] = [offsetRetentionMs(previous), offsetRetentionMs(next)];
-  if (!(after < before)) return topicLosses;
+  if (!(after < before)) return [];
   const change = `${OFFSETS_RETENTION} ${formatDuration(before)} → ${formatDuration(after)}`;
-  return [...topicLosses, `consumer groups: ${change}: groups that were inactive for longer lose their offsets`];
+  return [`consumer groups: ${change}: groups that were inactive for longer lose their offsets`];
 }

@@ -154,6 +154,8 @@ export function formatRestartPlan(changes: readonly PodSetChange[]): string[] {
   return changes.every(isUnchanged) ? [] : changes.flatMap(formatPodSetChange);
 }
 
+export const formatNoRestart = (label: string): string => `${label}: no restart`;
+
 const CONDITIONS = {
   continued: ", unless the interrupted deployment has done so",
   undone: ", if changed by the interrupted deployment",
@@ -190,6 +192,6 @@ function formatPodSetChange({
       ? [`${label}: no restart; the interrupted deployment has already applied`, ...reasons]
       : []),
     ...(live.length > 0 ? [`${label}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
-    ...(!restart && !interruption && live.length === 0 && before === after ? [`${label}: no restart`] : []),
+    ...(!restart && !interruption && live.length === 0 && before === after ? [formatNoRestart(label)] : []),
   ];
 }

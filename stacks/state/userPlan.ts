@@ -6,6 +6,7 @@ import { listCertificateSubjects, openCertificateGenerations } from "../../kafka
 import { validPasswordGenerations } from "../../kafka/access/logins.ts";
 import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
+import type { Revocation } from "../plan/types.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 import { appliedUsers } from "./rules/rule.ts";
 
@@ -104,28 +105,32 @@ function describeRevocation(before: UserSettings | undefined, after: UserSetting
   return parts.length === 0 ? undefined : parts.join(", and ");
 }
 
+const toRevocation = (user: string, text: string): Revocation => ({ user, line: `${user}: ${text}` });
+
 /**
- * Returns a line for each user that is removed or locked, that loses a credential or an ACL, or that gets a deny ACL.
+ * Lists each user that is removed or locked, that loses a credential or an ACL, or that gets a deny ACL.
  * @param previous undefined if Kafka may have users, but the settings that created them are unknown
  */
-export function findRevokedAccess(previous: AppliedSettings | undefined, { users }: Settings): string[] {
+export function findRevokedAccess(previous: AppliedSettings | undefined, { users }: Settings): Revocation[] {
   const before = new Map(Object.entries(appliedUsers(previous ?? {})));
   const declared = Object.entries(users.items).flatMap(([name, user]) => {
     const text = describeRevocation(before.get(name), user);
-    return text === undefined ? [] : [`${name}: ${text}`];
+    return text === undefined ? [] : [toRevocation(name, text)];
   });
   // An omitted user keeps its password, but only declared certificates may have ACLs.
   const omitted = [...before].flatMap(([name, user]) => {
     const lost = user.state === "present" && !Object.hasOwn(users.items, name) ? describeCertificates(user) : [];
-    return lost.length === 0 ? [] : [`${name}: is no longer in the stack file, so it loses ${lost.join("; ")}`];
+    return lost.length === 0
+      ? []
+      : [toRevocation(name, `is no longer in the stack file, so it loses ${lost.join("; ")}`)];
   });
   return [...declared, ...omitted, ...findRevokedAnonymousAccess(anonymousUserOf(previous), users.anonymous)];
 }
 
 /** Unlike other users, the anonymous user loses its ACLs when the settings no longer have it. */
-function findRevokedAnonymousAccess(before: UserSettings | undefined, after: UserSettings | undefined): string[] {
+function findRevokedAnonymousAccess(before: UserSettings | undefined, after: UserSettings | undefined): Revocation[] {
   const text = before && describeRevocation(before, after ?? { ...before, acls: [] });
-  return text === undefined ? [] : [`${ANONYMOUS_USER}: ${text}`];
+  return text === undefined ? [] : [toRevocation(ANONYMOUS_USER, text)];
 }
 
 /** Describes the permissions that a user gains, and the certificates that can now act as the user. */
@@ -155,5 +160,5 @@ export function formatUserPlan(previous: AppliedSettings, next: Settings): strin
   });
   const anonymousGains = next.users.anonymous ? describeGains(anonymousUserOf(previous), next.users.anonymous) : [];
   const anonymous = anonymousGains.map((gain) => `${ANONYMOUS_USER} (clients that do not log in): ${gain}`);
-  return [...findRevokedAccess(previous, next), ...admitted, ...anonymous];
+  return [...findRevokedAccess(previous, next).map(({ line }) => line), ...admitted, ...anonymous];
 }

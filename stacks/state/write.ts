@@ -12,20 +12,15 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { type ResourceScope, ROOT_RESOURCE_SCOPE } from "../../components/shared/scope.ts";
-import type { RemovedBrokers } from "../../kafka/brokers/ids.ts";
+import { formatRestarts } from "../plan/text.ts";
+import type { PlatformPlan } from "../plan/types.ts";
 import {
   flattenAppliedSettings,
   formatAppliedSettings,
   formatAppliedValues,
-  restoreAppliedSettings,
   settingsDigest,
 } from "./appliedSettings.ts";
 import { isOutputKnown, isSkippedAfterFailure } from "./engineCalls.ts";
-import { withUnmanagedTopics } from "./history.ts";
-import { formatCertificateRestarts } from "./indirectRestarts/certificates.ts";
-import { formatKsqldbMove } from "./indirectRestarts/ksqldb.ts";
-import { planPodChangesWithHistory } from "./interruptedPods.ts";
-import type { RolledOutTemplates } from "./livePods/sets.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
   type FinishedUpdateRecord,
@@ -38,9 +33,7 @@ import {
   type RolloutProgress,
   type RolloutRecord,
 } from "./read.ts";
-import { formatRestartPlan, podTemplateDigests } from "./restartPlan.ts";
-import { formatTopicPlan } from "./topicPlan.ts";
-import { formatUserPlan } from "./userPlan.ts";
+import { podTemplateDigests } from "./restartPlan.ts";
 
 /**
  * Writes the rollout record, which marks the deployment as started. It is written before all other resources, not only
@@ -131,23 +124,23 @@ type Lines = readonly string[] | pulumi.Output<readonly string[]>;
  * Returns the outputs that list the applied settings and the effects of the last change on pods, topics and volumes. A
  * plan output keeps its value until another change replaces it, because the engine compares outputs and a run without
  * changes must show no difference.
- * @param volumePlan what happens to volumes that existed before the stack
  * @param isComplete see {@link CompletionOutputs}. If `--target` skipped resources, the outputs keep their previous
  * values.
- * @param rolledOut shows which restarts are still needed after an interrupted deployment
- * @param removed the brokers that the deployment removes, from the rollout record
  */
 export function buildChangeOutputs(
   previous: PreviousUpdate,
   settings: Settings,
-  volumePlan: readonly string[],
+  plan: Pick<PlatformPlan, "restarts" | "topics" | "users" | "volumes">,
   isComplete: pulumi.Output<boolean>,
-  rolledOut: RolledOutTemplates = {},
-  removed: RemovedBrokers = {},
 ): ChangeOutputs {
   const currentIfComplete = <T>(current: T, before: T | undefined): pulumi.Output<T> =>
     isComplete.apply<T>((complete) => (complete || before === undefined ? current : before));
-  const plans: PlanOutputs = { ...buildPlans(previous, settings, rolledOut, removed), volumePlan };
+  const plans: PlanOutputs = {
+    restartPlan: distinctFrom(previous.restartPlan, formatRestarts(plan.restarts)),
+    topicPlan: distinctFrom(previous.topicPlan, plan.topics),
+    userPlan: distinctFrom(previous.userPlan, plan.users),
+    volumePlan: plan.volumes,
+  };
   const planEntries = PLAN_OUTPUT_NAMES.flatMap((name) => {
     const before = previous[name];
     const current = plans[name]?.length ? plans[name] : before;
@@ -161,31 +154,6 @@ export function buildChangeOutputs(
     ),
     podTemplates: currentIfComplete(podTemplateDigests(settings), previous.podTemplates),
     ...Object.fromEntries(planEntries),
-  };
-}
-
-/**
- * Describes the effects of the change on pods, topics and users. Returns no plans for a new stack, or if the applied
- * settings are unreadable. Unreadable settings are an error, so a user who overrides that error must compare the
- * settings by hand.
- */
-export function buildPlans(
-  previous: PreviousUpdate,
-  settings: Settings,
-  rolledOut: RolledOutTemplates,
-  removed: RemovedBrokers,
-): PlanOutputs {
-  const { applied } = previous;
-  const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
-  if (applied === undefined || before === undefined || before instanceof Error) return {};
-  return {
-    restartPlan: distinctFrom(previous.restartPlan, [
-      ...formatRestartPlan(planPodChangesWithHistory(previous, applied, settings, rolledOut)),
-      ...formatKsqldbMove(settings, rolledOut),
-      ...formatCertificateRestarts(previous, settings, removed),
-    ]),
-    topicPlan: distinctFrom(previous.topicPlan, formatTopicPlan(before, settings)),
-    userPlan: distinctFrom(previous.userPlan, formatUserPlan(before, settings)),
   };
 }
 

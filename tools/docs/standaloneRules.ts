@@ -102,7 +102,11 @@ export const APPROVAL_RULES = [
   ),
   error(
     "changed-meanwhile",
-    "The stack's state and settings must not change between the preview and the deployment, because the deployment would differ from the approved plan.",
+    "The stack's state and settings must not change between the preview and the deployment, and the deployment must not find a restart or a manual change that the plan did not list.",
+  ),
+  error(
+    "topic-differs",
+    "If a preview can read Kafka, no topic may differ from the stack file in a way that makes the reconcile Job fail, for example by having more partitions.",
   ),
   error(
     "unreviewed-access",

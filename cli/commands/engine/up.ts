@@ -10,8 +10,7 @@ import { describePodsOfFailure } from "../../../deploy/cluster/logs/unreadyPods.
 import { findNetworkWarnings } from "../../../deploy/cluster/network/warnings.ts";
 import { resolveStackAccess } from "../../../deploy/cluster/stackAccess.ts";
 import { colorsFor } from "../../../deploy/colors.ts";
-import { stackFilePath } from "../../../deploy/engine/engine.ts";
-import { DataLossError, NotApprovedError, ResourceFailedError } from "../../../deploy/engine/errors.ts";
+import { DataLossError, ResourceFailedError } from "../../../deploy/engine/errors.ts";
 import { prepareStackForDeployment } from "../../../deploy/engine/killed/cleanup.ts";
 import type { UpOptions } from "../../../deploy/engine/operations.ts";
 import * as operations from "../../../deploy/engine/operations.ts";
@@ -24,7 +23,6 @@ import { formatOperationSummary, formatStackOutputs } from "../../../deploy/plan
 import { formatDeployClosing } from "../../../deploy/progress/closing.ts";
 import { commandSeconds } from "../../../deploy/progress/commandTime.ts";
 import { fitsOnScreen, wrapLines, wrapProse } from "../../../deploy/progress/wrapLines.ts";
-import { loadStackSettings } from "../../../deploy/stackSettings.ts";
 import { formatClusterFlags } from "../../parser/formatClusterFlags.ts";
 import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
@@ -46,21 +44,11 @@ export interface UpInput extends OperationInput {
 const allowsReplacement = ({ confirmReplace, allowDataLoss }: UpInput): boolean =>
   confirmReplace === true || allowDataLoss === true;
 
-/** Returns the settings in a form that can be compared. The engine reports invalid settings. */
-function snapshotSettings(stack: string, options: UpOptions): string | undefined {
-  try {
-    return JSON.stringify(loadStackSettings(stack, { file: stackFilePath(stack, options) }).settings);
-  } catch {
-    return undefined;
-  }
-}
-
 /** Prints the plan and asks the user to confirm it. */
 async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
   const { stack, dryRun } = input;
   const prepared = dryRun ? {} : await prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
   assertNotStopped(stack, options.signal);
-  const previewedSettings = snapshotSettings(stack, options);
   const plan = await operations.preview(stack, options, prepared);
   assertNotStopped(stack, options.signal);
   const stream = dryRun ? process.stdout : process.stderr;
@@ -85,8 +73,6 @@ async function previewAndConfirm(input: UpInput, { options, context }: PreparedO
     await requireConfirmation(`\nApply this plan to stack "${stack}" in context ${context}?`, input);
   }
   assertNotStopped(stack, options.signal);
-  // The engine reads the files again, so an edit or a `git pull` during the question could delete records unasked.
-  if (snapshotSettings(stack, options) !== previewedSettings) throw new NotApprovedError(stack, ["settings"], plan);
   return plan;
 }
 
@@ -178,9 +164,7 @@ export async function deployStack(
   prepared: PreparedOperation,
   onStart?: () => Promise<void>,
 ): Promise<void> {
-  const deploy = (options: UpOptions) => confirmAndDeploy(input, { ...prepared, options }, onStart);
-  // An approved deployment starts its own program process.
-  await (input.approved === undefined ? withProgramProcess(prepared.options, deploy) : deploy(prepared.options));
+  await withProgramProcess(prepared.options, (options) => confirmAndDeploy(input, { ...prepared, options }, onStart));
 }
 
 export const runUp = async (input: UpInput): Promise<void> => deployStack(input, await prepareOperation(input));

@@ -103,7 +103,7 @@ function formatDetails(problem: PrintableProblem, { colors, width }: ProblemForm
   ];
 }
 
-/** Formats a problem as a sentence with indented details. deploy/engine/parseProblems.ts reads this format. */
+/** Formats a problem as a sentence with indented details. `preview --release` of earlier releases reads this format. */
 export function formatProblemBlock(problem: PrintableProblem): string {
   return [problemSentence(problem), ...formatDetails(problem, {})].join("\n");
 }

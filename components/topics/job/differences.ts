@@ -9,7 +9,7 @@ import type { UnapprovedLoss } from "./unapproved.ts";
 
 type Value = string | number | null;
 
-function formatValue(key: string, value: Value): string {
+export function formatKafkaValue(key: string, value: Value): string {
   if (value === null) return "the default";
   const text = String(value);
   const isLimit = /\.ms$|retention\.bytes$/.test(key) && /^-?\d{1,15}$/.test(text) && Number(text) >= -1;
@@ -17,7 +17,7 @@ function formatValue(key: string, value: Value): string {
 }
 
 const compare = (subject: string, key: string, found: Value, wanted: Value): string =>
-  `${subject}: ${key}: Kafka has ${formatValue(key, found)}, the stack file says ${formatValue(key, wanted)}.`;
+  `${subject}: ${key}: Kafka has ${formatKafkaValue(key, found)}, the stack file says ${formatKafkaValue(key, wanted)}.`;
 
 const kafkaTool = (command: string): string => `\`${commandLine(`exec <stack> -- ${command}`)}\``;
 
@@ -52,17 +52,17 @@ export function formatDifferences(action: ReconcileAction): string[] {
   return [`${formatReconcileAction(action)}. To make this change, ${RECONCILE_REMEDY}`];
 }
 
-export function formatUnapprovedLoss({ topic, key, found, wanted, loss, endsCompaction }: UnapprovedLoss): string {
-  const [difference, howToKeep] =
-    key === "state"
-      ? [`${topic}: Kafka has this topic, the stack file says absent.`, "remove the topic's entry"]
-      : [
-          compare(topic === UNDECLARED_TOPICS ? "the brokers' default" : topic, key, found, wanted),
-          "declare Kafka's value",
-        ];
+export function formatLossRemedy({ key, loss, endsCompaction }: UnapprovedLoss): string {
+  const howToKeep = key === "state" ? "remove the topic's entry" : "declare Kafka's value";
   const override = endsCompaction ? ", allow the rule compaction-ended" : "";
-  return (
-    `${difference} It is left alone, because the plan did not list this loss of records. To keep the records, ${howToKeep}. ` +
-    `To delete them, add ${JSON.stringify(loss)} to allowDataLoss${override} and deploy.`
-  );
+  return `To keep the records, ${howToKeep}. To delete them, add ${JSON.stringify(loss)} to allowDataLoss${override} and deploy.`;
+}
+
+export function formatUnapprovedLoss(unapproved: UnapprovedLoss): string {
+  const { topic, key, found, wanted } = unapproved;
+  const difference =
+    key === "state"
+      ? `${topic}: Kafka has this topic, the stack file says absent.`
+      : compare(topic === UNDECLARED_TOPICS ? "the brokers' default" : topic, key, found, wanted);
+  return `${difference} It is left alone, because the plan did not list this loss of records. ${formatLossRemedy(unapproved)}`;
 }

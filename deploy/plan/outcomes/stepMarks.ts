@@ -1,8 +1,8 @@
 /** Derives what the engine's steps alone show about the losses and revocations of a deployment. */
 import type { Loss } from "../../../stacks/plan/types.ts";
 import type { Step } from "../../engine/results.ts";
-import { losesData, whyItMatters } from "../dataLoss.ts";
-import { formatObjectLabel } from "../objectChanges.ts";
+import { losesData } from "../dataLoss.ts";
+import { describeLossStep } from "../notices.ts";
 import type { Mark, PlannedOutcome } from "./types.ts";
 
 export interface DeploymentSteps {
@@ -117,6 +117,6 @@ function markDeletion({ started, finished }: DeploymentSteps, planned: Step): Ma
 export const markDataSteps = (steps: DeploymentSteps): PlannedOutcome[] =>
   losesData(steps.plannedSteps.length > 0 ? steps.plannedSteps : steps.started).map((step) => ({
     kind: "loss",
-    line: `${step.op} ${formatObjectLabel(step)}: ${whyItMatters(step.type)}`,
+    line: describeLossStep(step),
     ...markDeletion(steps, step),
   }));

@@ -13,7 +13,6 @@ import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSetti
 import type { DeployedObjects } from "../deployedObjects.ts";
 import type { PlatformIdentity } from "../identity.ts";
 import { unfinishedFirstPoolSettings, unfinishedNodeSettings } from "../interrupted.ts";
-import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
 import type { UsedIdentities } from "../usedIdentities/format.ts";
 import { findUsedIdentities } from "../usedIdentities/stored.ts";
@@ -42,7 +41,6 @@ export function assertSafeChange(
     previous.deployed,
     used,
   );
-  assertUnchangedSincePreview(previous, flattenAppliedSettings(next));
   return [...changeWarnings, ...warnings, ...firstDeploymentWarnings(previous.applied !== undefined, next)];
 }
 

@@ -1,7 +1,7 @@
-/** Reads the problems that the program reported back from the engine's output, which is the only channel for them. */
+/** Reads the problems back from the output of another release's command line, for the JSON of `preview --release`. */
 import { parse } from "yaml";
 import type { RuleOverride, SettingsProblem } from "../../components/shared/settings/problem.ts";
-import type { RefusedProblem } from "./errors.ts";
+import type { RefusedProblem } from "../../deploy/engine/errors.ts";
 
 /** Matches an error that `formatProblems` wrote. The engine may indent the lines. */
 const ERROR_BLOCK = new RegExp(

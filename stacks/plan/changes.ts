@@ -1,0 +1,88 @@
+/** Works out the parts of a plan that follow from the previous deployment and the new settings. */
+import type { Settings } from "../../components/settings.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
+import { getAtPath, parseSettingPath } from "../../components/shared/settings/path.ts";
+import type { RemovedBrokers } from "../../kafka/brokers/ids.ts";
+import {
+  type AppliedSettingsByPath,
+  addSettingsMissingFromState,
+  displaySettingValue,
+  flattenAppliedSettings,
+  restoreAppliedSettings,
+} from "../state/appliedSettings.ts";
+import { withUnmanagedTopics } from "../state/history.ts";
+import { formatCertificateRestarts } from "../state/indirectRestarts/certificates.ts";
+import { formatKsqldbMove } from "../state/indirectRestarts/ksqldb.ts";
+import { planPodChangesWithHistory } from "../state/interruptedPods.ts";
+import type { RolledOutTemplates } from "../state/livePods/sets.ts";
+import type { PreviousUpdate } from "../state/read.ts";
+import { formatTopicPlan } from "../state/topicPlan.ts";
+import { formatUserPlan } from "../state/userPlan.ts";
+import type { ChangedSetting, PlatformPlan } from "./types.ts";
+
+export type PlannedChanges = Pick<PlatformPlan, "restarts" | "settings" | "topics" | "users">;
+
+const NO_CHANGES: PlannedChanges = {
+  restarts: { nodeSets: [], ksqldb: [], later: [] },
+  settings: [],
+  topics: [],
+  users: [],
+};
+
+interface ChangeContext {
+  /** The settings as the user wrote them, without defaults. */
+  readonly stackFile?: object;
+  /** Shows which restarts are still needed after an interrupted deployment. */
+  readonly rolledOut?: RolledOutTemplates;
+  /** The brokers that the deployment removes. */
+  readonly removed?: RemovedBrokers;
+}
+
+/**
+ * Returns no changes for a new stack, or if the applied settings are unreadable. Unreadable settings are an error, so a user
+ * who overrides that error must compare the settings by hand.
+ */
+export function planChanges(
+  previous: PreviousUpdate,
+  settings: Settings,
+  { stackFile = {}, rolledOut = {}, removed = {} }: ChangeContext = {},
+): PlannedChanges {
+  const { applied } = previous;
+  const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
+  if (applied === undefined || before === undefined || before instanceof Error) return NO_CHANGES;
+  return {
+    restarts: {
+      nodeSets: planPodChangesWithHistory(previous, applied, settings, rolledOut),
+      ksqldb: formatKsqldbMove(settings, rolledOut),
+      later: formatCertificateRestarts(previous, settings, removed),
+    },
+    settings: listChangedSettings(applied, settings, stackFile),
+    topics: formatTopicPlan(before, settings),
+    users: formatUserPlan(before, settings),
+  };
+}
+
+/** A setting that a new release has introduced counts as a change only if the user has given it a value. */
+function listChangedSettings(applied: AppliedSettingsByPath, settings: Settings, stackFile: object): ChangedSetting[] {
+  const isWritten = (path: string): boolean => getAtPath(stackFile, parseSettingPath(path)) !== undefined;
+  const completed = Object.entries(addSettingsMissingFromState(applied, settings));
+  const before = Object.fromEntries(completed.filter(([path]) => Object.hasOwn(applied, path) || !isWritten(path)));
+  const after = flattenAppliedSettings(settings);
+  return Object.keys({ ...applied, ...after })
+    .filter((path) => before[path] !== after[path])
+    .sort()
+    .map((path) => ({
+      path,
+      before: displaySettingValue(path, before[path]),
+      after: displaySettingValue(path, after[path]),
+    }));
+}
+
+/**
+ * The parts of the state that come from providers are left out, because a deployment that refreshes first sees newer
+ * values than its preview did.
+ */
+export const digestPlanBasis = (previous: PreviousUpdate, settings: Settings): PlatformPlan["basis"] => ({
+  state: shortDigest({ ...previous, drawn: undefined, deployed: undefined }),
+  settings: shortDigest([flattenAppliedSettings(settings), settings.kubernetes]),
+});
