@@ -39,8 +39,8 @@ import { listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
 import { readRolledOutTemplates } from "./state/livePods/sets.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
-import { type LiveKubernetesObject, readStoredWorkloads } from "./state/manualEdits/objects.ts";
-import { listDeletedNodeSets, planPodWork } from "./state/podWork.ts";
+import { type LiveKubernetesObject, readStoredObjects } from "./state/manualEdits/objects.ts";
+import { listStoppedNodeSets, planPodWork } from "./state/podWork.ts";
 import {
   type PreviousUpdate,
   type RolloutRecord,
@@ -190,7 +190,7 @@ async function runChecks(
   const expiring = held ? findExpiringOverrides(wanted, await pendingHeldWarnings, held.startDay) : [];
   if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
   const clusterWarnings = await pendingClusterWarnings;
-  const stored = readStoredWorkloads(state, location);
+  const stored = readStoredObjects(state, location);
   // `findManualChanges` reports a failure.
   const live = await listing.catch(() => []);
   const rolledOut = readRolledOutTemplates(live, stored);
@@ -205,10 +205,11 @@ async function runChecks(
     ...manualChanges.warnings,
     ...findOutdatedPodWarnings(previous, settings, live),
   ];
-  // If somebody added or deleted nodes by hand, treat the previous deployment as unfinished. The preflight Job then
+
+  // If somebody added or stopped nodes by hand, treat the previous deployment as unfinished. The preflight Job then
   // drains the extra nodes before they are removed, and the restart Job waits for the nodes that are created again.
-  const deletedSets = listDeletedNodeSets(previous, settings, live);
-  const mustRunJobs = manualChanges.hasExtraNodes || deletedSets.length > 0;
+  const stoppedSets = listStoppedNodeSets(previous, settings, live);
+  const mustRunJobs = manualChanges.hasExtraNodes || stoppedSets.length > 0;
   // The first deployment of an earlier release may have failed after it had created the StatefulSets.
   const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
@@ -231,7 +232,7 @@ async function runChecks(
     missingObjects: ownershipWarnings.some(doubtsCluster) ? [] : manualChanges.missingObjects,
     ...(held && { held: held.pending }),
     volumes: identity.volumePlan,
-    downPods: formatDownPodWarnings(settings, live),
+    downPods: formatDownPodWarnings(previous, settings, live),
     warnings: isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems,
   };
   if (request.confirmed) assertKeepsToPlan(confirmed, plan);
@@ -249,7 +250,7 @@ async function runChecks(
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
-    podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, deletedSets }),
+    podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, stoppedSets }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -31,7 +31,7 @@ import {
   type ManualChangeOutcome,
   missingObjectWarning,
 } from "./manualEdits/warnings.ts";
-import { listDeletedNodeSets } from "./podWork.ts";
+import { listStoppedNodeSets } from "./podWork.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 export { type LiveKubernetesObject, type LiveObjectLookup, listLiveObjectsInCluster } from "./manualEdits/objects.ts";
@@ -84,7 +84,7 @@ export async function findManualChanges(
   } catch (error) {
     return { ...NO_MANUAL_CHANGES, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
-  const stopped = listDeletedNodeSets(previous, settings, live);
+  const stopped = listStoppedNodeSets(previous, settings, live);
   const extra = setsWithExtraNodes(previous, settings, live);
   const nodeSets = planPodChangesIfKnown(previous, settings, rolledOut) ?? [];
   // A StatefulSet may have the template of an interrupted deployment although none of its pods has.

@@ -30,7 +30,7 @@ interface LiveNodeSets {
   readonly rolledOut?: RolledOutTemplates | undefined;
   /** Whether nodes were added or stopped by hand, so that every Job must run. */
   readonly mustRunJobs?: boolean;
-  readonly deletedSets?: readonly StoppedNodeSet[];
+  readonly stoppedSets?: readonly StoppedNodeSet[];
 }
 
 /**
@@ -40,14 +40,14 @@ interface LiveNodeSets {
 export function planPodWork(
   previous: PreviousUpdate,
   settings: Settings,
-  { rolledOut = {}, mustRunJobs = false, deletedSets = [] }: LiveNodeSets = {},
+  { rolledOut = {}, mustRunJobs = false, stoppedSets = [] }: LiveNodeSets = {},
 ): PodWork | undefined {
   const changes = planPodChangesIfKnown(previous, settings, rolledOut);
   if (changes === undefined) return undefined;
   const sets = Object.fromEntries(
     changes.map((change) => {
       const work = toPodSetWork(change);
-      const { existing } = deletedSets.find(({ name }) => name === change.name) ?? work;
+      const { existing } = stoppedSets.find(({ name }) => name === change.name) ?? work;
       return [change.name, { ...work, existing }];
     }),
   );
@@ -58,7 +58,7 @@ export function planPodWork(
  * Returns the StatefulSets of nodes that somebody has scaled down, or deleted together with their pods. Pulumi does not
  * wait for the pods that return, so the restart Job has to. If the Services are gone too, so are the Jobs.
  */
-export function listDeletedNodeSets(
+export function listStoppedNodeSets(
   previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],

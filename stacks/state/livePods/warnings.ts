@@ -12,7 +12,7 @@ import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
 import { planPodChangesIfKnown } from "../interruptedPods.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 import { RESTART_OUTDATED_COMMAND } from "../manualEdits/warnings.ts";
-import { listDeletedNodeSets } from "../podWork.ts";
+import { listStoppedNodeSets } from "../podWork.ts";
 import type { PreviousUpdate } from "../read.ts";
 import { type LiveStatefulSet, listLiveStatefulSets } from "./sets.ts";
 
@@ -72,11 +72,11 @@ function describeDownPod(set: LiveStatefulSet, name: string): string | undefined
 
 /** Returns one warning that lists the pods that are down, or none. */
 export function formatDownPodWarnings(
+  previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],
-  previous: PreviousUpdate = {},
 ): string[] {
-  const stopped = listDeletedNodeSets(previous, settings, live);
+  const stopped = listStoppedNodeSets(previous, settings, live);
   const lines = listLiveStatefulSets(live)
     .filter(({ name, isObserved }) => isObserved && describePodSets(settings).some((set) => set.name === name))
     .flatMap((set) => {

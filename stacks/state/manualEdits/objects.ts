@@ -79,7 +79,7 @@ const secretKeys = (body: object): string[] =>
 const withoutValues = (keys: readonly string[]): object => Object.fromEntries(keys.map((key) => [key, deferred(key)]));
 
 /** Returns the platform's Kubernetes objects as Pulumi last saw them. They include the values of Secrets. */
-export const readStoredWorkloads = (
+export const readStoredObjects = (
   { resources }: StackState,
   { name, urnStart }: PlatformLocation,
 ): LiveKubernetesObject[] =>

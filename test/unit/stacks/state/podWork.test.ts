@@ -8,7 +8,7 @@ import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.
 import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
 import type { LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
-import { listDeletedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
+import { listStoppedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
@@ -48,7 +48,7 @@ describe("a StatefulSet that was deleted by hand", () => {
   const combined: SettingsInput = { controllers: { mode: "combined" } };
   const service = JSON.parse('{"kind":"Service","metadata":{"name":"kafka"}}') as LiveKubernetesObject;
   const isNoticed = (live: LiveKubernetesObject[]) =>
-    listDeletedNodeSets(deployed(combined), settings(combined), live).length > 0;
+    listStoppedNodeSets(deployed(combined), settings(combined), live).length > 0;
   const all = brokers(combined, [combined, combined, combined]);
 
   it("makes the Jobs run again if its pods are gone too", () => {
@@ -66,7 +66,7 @@ describe("a StatefulSet that was deleted by hand", () => {
   it("has only new pods for the restart Job, which must wait for all of them", () => {
     assert.equal(
       planPodWork(deployed(combined), settings(combined), {
-        deletedSets: listDeletedNodeSets(deployed(combined), settings(combined), [service]),
+        stoppedSets: listStoppedNodeSets(deployed(combined), settings(combined), [service]),
       })?.sets["kafka"]?.existing,
       0,
     );
@@ -87,8 +87,8 @@ describe("a StatefulSet that was scaled down by hand", () => {
     return [scaled, ...pods];
   }
   function existingPods(live: LiveKubernetesObject[], next = OLD): number | undefined {
-    const deletedSets = listDeletedNodeSets(deployed(OLD), settings(next), live);
-    return planPodWork(deployed(OLD), settings(next), { deletedSets })?.sets["kafka"]?.existing;
+    const stoppedSets = listStoppedNodeSets(deployed(OLD), settings(next), live);
+    return planPodWork(deployed(OLD), settings(next), { stoppedSets })?.sets["kafka"]?.existing;
   }
 
   it("makes the restart Job wait for the pods that return", () => {
@@ -96,7 +96,7 @@ describe("a StatefulSet that was scaled down by hand", () => {
   });
 
   it("has its stopped pods in the warning about pods that are down, but not the pods that the deployment adds", () => {
-    const [warning = ""] = formatDownPodWarnings(settings(heap("700m", 4)), scaledTo(1), deployed(OLD));
+    const [warning = ""] = formatDownPodWarnings(deployed(OLD), settings(heap("700m", 4)), scaledTo(1));
     assert.match(
       warning,
       /^2 pods are down.*\n {2}kafka-1 was stopped by a manual scale-down.*\n {2}kafka-2 was stopped/,
@@ -104,8 +104,8 @@ describe("a StatefulSet that was scaled down by hand", () => {
   });
 
   it("is not reported if the provider has set the size, or if the stack file has followed", () => {
-    assert.deepEqual(listDeletedNodeSets(deployed(OLD), settings(OLD), scaledTo(2, { "f:replicas": {} })), []);
-    assert.deepEqual(listDeletedNodeSets(deployed(heap("700m", 4)), settings(OLD), scaledTo(3)), []);
+    assert.deepEqual(listStoppedNodeSets(deployed(OLD), settings(OLD), scaledTo(2, { "f:replicas": {} })), []);
+    assert.deepEqual(listStoppedNodeSets(deployed(heap("700m", 4)), settings(OLD), scaledTo(3)), []);
   });
 });
 
@@ -217,7 +217,7 @@ describe("the plan's warnings about pods", () => {
 
   it("name a pod that is unschedulable, missing or not Ready for long, but not a pod that is starting", () => {
     const down = (live: LiveKubernetesObject[]): string =>
-      formatDownPodWarnings(settings(OLD), live, deployed(OLD)).join();
+      formatDownPodWarnings(deployed(OLD), settings(OLD), live).join();
     const withCondition = (condition: object): string =>
       down(brokers(OLD, [OLD, OLD, OLD], { conditions: [{ status: "False", ...condition }] }));
     assert.match(

@@ -14,7 +14,7 @@ import {
   type LiveKubernetesObject,
   listDesiredObjects,
   listLiveObjects,
-  readStoredWorkloads,
+  readStoredObjects,
 } from "../../../../stacks/state/manualEdits/objects.ts";
 import { begun, deployed, settings } from "../../../support/settings/deployments.ts";
 
@@ -237,6 +237,6 @@ describe("missing objects", () => {
         "random:index/randomId:RandomId::a-id",
       ].map((end) => [`${urnStart}kafka:index:KafkaBrokers$${end}`, { outputs: { kind: end.split(":")[2] } }]),
     );
-    assert.deepEqual(readStoredWorkloads({ outputs: {}, resources }, { name: "a", urnStart }), [{ kind: "Role" }]);
+    assert.deepEqual(readStoredObjects({ outputs: {}, resources }, { name: "a", urnStart }), [{ kind: "Role" }]);
   });
 });
