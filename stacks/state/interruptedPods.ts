@@ -98,7 +98,12 @@ export function planPodChangesWithHistory(
     if (!newSet || wanted === 0) return planned;
     const all = interruptedAttempts(newSet, previous, next).filter(({ replicas }) => replicas > 0);
     const started = Math.min(wanted, Math.max(0, ...all.map(({ replicas }) => replicas)));
-    const change = started > existing ? { ...planned, started } : planned;
+    const left = rolledOut[name]?.manualSize;
+    const change = {
+      ...planned,
+      ...(started > existing && { started }),
+      ...(left !== undefined && left < Math.min(existing, wanted) && { left }),
+    };
     const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
     const attempts = all.filter(({ digest }) => digest !== running);
     const others = attempts.filter(({ digest }) => digest !== newSet.digest);

@@ -29,6 +29,8 @@ export interface PodSetChange {
   readonly replicas: readonly [before: number, after: number];
   /** The number of pods that may already exist, if an interrupted deployment was adding pods. */
   readonly started?: number;
+  /** The number of pods that are left, if somebody has scaled the set down. The others start again instead of restarting. */
+  readonly left?: number;
   /** The claims of the removed brokers. They are listed only for a stack with pools, where their names vary. */
   readonly keptClaims?: readonly string[];
   /** Set if brokers of other pools keep running while these brokers restart. */
@@ -149,8 +151,8 @@ function changedLogLevels(before: AppliedSettingsByPath, after: AppliedSettingsB
 
 /** Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live. */
 export function formatRestartPlan(changes: readonly PodSetChange[]): string[] {
-  const isUnchanged = ({ restart, live, interruption, replicas: [before, after] }: PodSetChange) =>
-    !restart && interruption === undefined && live.length === 0 && before === after;
+  const isUnchanged = ({ restart, live, interruption, left, replicas: [before, after] }: PodSetChange) =>
+    !restart && left === undefined && interruption === undefined && live.length === 0 && before === after;
   return changes.every(isUnchanged) ? [] : changes.flatMap(formatPodSetChange);
 }
 
@@ -167,6 +169,7 @@ function formatPodSetChange({
   name,
   replicas: [before, after],
   started,
+  left,
   keptClaims = [],
   hasOtherPools,
   restart,
@@ -177,7 +180,9 @@ function formatPodSetChange({
   if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
     to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
-  const remaining = started ?? Math.min(before, after);
+  const kept = Math.min(before, after);
+  const remaining = left ?? started ?? kept;
+  const start = `${kept - remaining === 1 ? "starts" : "start"} again after a manual scale-down`;
   const addition = `${after - before === 1 ? "is" : "are"} added${started === undefined ? "" : CONDITIONS.continued}`;
   const how = remaining > 1 ? "restart, one at a time" : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
@@ -187,7 +192,9 @@ function formatPodSetChange({
     ...(after > before ? [`${label}: ${podRange(before, after)} ${addition}`] : []),
     ...(after < before ? [`${label}: ${podRange(after, before)} ${removal}`] : []),
     ...(keptClaims.length > 0 ? [`  claims that stay: ${keptClaims.join(", ")}`] : []),
-    ...(restart ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`, ...reasons] : []),
+    ...(left === undefined ? [] : [`${label}: ${podRange(left, kept)} ${start}`]),
+    ...(restart && remaining > 0 ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`] : []),
+    ...(restart ? reasons : []),
     ...(interruption === "done"
       ? [`${label}: no restart; the interrupted deployment has already applied`, ...reasons]
       : []),

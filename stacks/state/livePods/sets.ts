@@ -25,6 +25,8 @@ export interface RolledOutTemplate {
   readonly metadata?: unknown;
   readonly spec?: unknown;
   readonly hasUnreadyPods?: boolean;
+  /** See {@link LiveStatefulSet.manualSize}. */
+  readonly manualSize?: number | undefined;
 }
 
 /** The key is the name of the StatefulSet. A StatefulSet is missing if its pods differ, or if nothing is known about them. */
@@ -58,11 +60,12 @@ const isRunningRestartJob = ({ metadata, status }: V1Pod): boolean =>
 
 /** @param isRestarting whether the Job of an interrupted deployment may still replace outdated pods */
 function findCommonTemplate(
-  { spec, status, pods, isObserved }: LiveStatefulSet,
+  { spec, status, pods, isObserved, manualSize }: LiveStatefulSet,
   isRestarting: boolean,
 ): Pick<RolledOutTemplate, "metadata" | "spec"> | undefined {
   if (!isObserved || status === undefined) return undefined;
-  if (status.updatedReplicas === status.replicas) return spec?.template;
+  // The API server omits `updatedReplicas` if it is zero.
+  if (status.updatedReplicas === status.replicas || (manualSize === 0 && status.replicas === 0)) return spec?.template;
   const running = pods.filter(({ metadata }) => metadata?.deletionTimestamp === undefined);
   const revisions = new Set(running.map(({ metadata }) => metadata?.labels?.["controller-revision-hash"]));
   // The StatefulSet no longer has the template of its pods, but each pod has all fields of that template.
@@ -89,7 +92,9 @@ export function readRolledOutTemplates(
       const template = findCommonTemplate(set, isRestarting);
       if (template === undefined) return [];
       const hasUnreadyPods = set.status?.readyReplicas !== set.spec?.replicas;
-      return [[set.name, { metadata: template.metadata, spec: template.spec, hasUnreadyPods }]];
+      return [
+        [set.name, { metadata: template.metadata, spec: template.spec, hasUnreadyPods, manualSize: set.manualSize }],
+      ];
     }),
   );
 }

@@ -83,7 +83,9 @@ describe("a StatefulSet that was scaled down by hand", () => {
   function scaledTo(replicas: number, ownedSpec: object = { "f:template": {} }): LiveKubernetesObject[] {
     const [set = assert.fail(), ...pods] = brokers(OLD, [OLD, OLD, OLD].slice(0, replicas));
     const managedFields = [{ manager: "pulumi-kubernetes-1a", fieldsV1: { "f:spec": ownedSpec } }];
-    const scaled = { ...set, metadata: { name: "kafka", generation: 2, managedFields }, spec: { replicas } };
+    const status = { observedGeneration: 2, replicas, ...(replicas > 0 && { updatedReplicas: replicas }) };
+    const spec = { replicas, template: {} };
+    const scaled = { ...set, metadata: { name: "kafka", generation: 2, managedFields }, spec, status };
     return [scaled, ...pods];
   }
   function existingPods(live: LiveKubernetesObject[], next = OLD): number | undefined {
@@ -93,6 +95,18 @@ describe("a StatefulSet that was scaled down by hand", () => {
 
   it("makes the restart Job wait for the pods that return", () => {
     assert.deepEqual([existingPods(scaledTo(0)), existingPods(scaledTo(2), NEW)], [0, 2]);
+  });
+
+  it("has a restart in the plan only for the pods that are left", () => {
+    const headings = (live: LiveKubernetesObject[]): string[] =>
+      formatRestartPlan(planPodChangesIfKnown(deployed(OLD), settings(NEW), readRolledOutTemplates(live)) ?? []).filter(
+        (line) => line.startsWith("brokers: "),
+      );
+    assert.deepEqual(headings(scaledTo(0)), ["brokers: kafka-0 to kafka-2 start again after a manual scale-down"]);
+    assert.deepEqual(headings(scaledTo(2)), [
+      "brokers: kafka-2 starts again after a manual scale-down",
+      "brokers: kafka-0 to kafka-1 restart, one at a time, because of",
+    ]);
   });
 
   it("has its stopped pods in the warning about pods that are down, but not the pods that the deployment adds", () => {
