@@ -1,4 +1,4 @@
-/** Writes the warnings about manual changes, and reads them back for the plan. */
+/** Describes manual changes and missing objects, for the plan and as warnings. */
 import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
@@ -9,7 +9,6 @@ import type { ManualChange, ObjectReference } from "./types.ts";
 const [CHANGED_BY_HAND, NOT_CHECKED, , OBJECTS_MISSING] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
 export const RESTART_OUTDATED_COMMAND = `\`${commandLine("restart <stack> --outdated")}\``;
-const KEEPS_PODS = "but pods that have the change keep it";
 
 /**
  * What the deployment does to a manual change.
@@ -28,7 +27,9 @@ function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): 
   if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
   if (outcome === "started") return "this deployment starts the stopped nodes again and waits for them";
   const pods =
-    outcome === "deferred" ? `, ${KEEPS_PODS} until you run ${RESTART_OUTDATED_COMMAND}` : ", which restarts its pods";
+    outcome === "deferred"
+      ? `, but pods that have the change keep it until you run ${RESTART_OUTDATED_COMMAND}`
+      : ", which restarts its pods";
   const isResumed = conflict.path === "spec.suspend" && conflict.wanted === false;
   const effect = isResumed
     ? "resumes the CronJob"
@@ -119,25 +120,4 @@ export function missingObjectWarning(objects: readonly ObjectReference[]): Setti
     expected: "every object in Pulumi's state",
     remedy: `run \`pulumi up --refresh\`, which recreates ${pronoun}; without \`--refresh\`, an update of a missing object fails`,
   };
-}
-
-/** A manual change that the deployment undoes if it updates the object. */
-export interface ReportedManualChange {
-  readonly kind: string;
-  readonly name: string;
-  /** Undefined for the platform's namespace and for a cluster-scoped object. */
-  readonly namespace: string | undefined;
-  readonly path: string;
-  readonly verb: string;
-  /** Whether the field is in a pod template whose pods the deployment does not restart. */
-  readonly keepsPods: boolean;
-}
-
-const LOCATION = /^\s*\[changed-by-hand\] (\w+) (\S+)(?: in namespace (\S+))?, (\S+)/m;
-
-export function parseManualChangeWarning(text: string): ReportedManualChange | undefined {
-  const [, kind, name = "", namespace, path = ""] = LOCATION.exec(text) ?? [];
-  if (kind === undefined) return undefined;
-  const verb = /(removes|restores) the field/.exec(text)?.[1] ?? "overwrites";
-  return { kind, name, namespace, path, verb, keepsPods: text.includes(KEEPS_PODS) };
 }

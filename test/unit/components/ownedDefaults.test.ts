@@ -4,7 +4,6 @@ import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { findManualChanges } from "../../../stacks/state/manualChanges.ts";
 import { listDesiredObjects } from "../../../stacks/state/manualEdits/objects.ts";
-import { parseManualChangeWarning } from "../../../stacks/state/manualEdits/warnings.ts";
 import { loadTestSettings } from "../../support/settings/load.ts";
 
 const ENABLED = { enabled: true };
@@ -42,10 +41,10 @@ describe("fields whose default matters", () => {
       const managedFields = [{ manager, operation: "Update", fieldsV1: { "f:spec": { "f:suspend": {} } } }];
       const live = { kind: "CronJob", metadata: { name, namespace, managedFields }, spec: { suspend: true } };
       const previous = { applied: flattenAppliedSettings(settings) };
-      const { warnings } = await findManualChanges(previous, settings, () => Promise.resolve([live]));
-      const { rule, path, remedy } = warnings[0] ?? assert.fail();
+      const { changes, warnings } = await findManualChanges(previous, settings, () => Promise.resolve([live]));
+      const { remedy } = warnings[0] ?? assert.fail();
       assert.match(remedy, /`up --refresh`, or any update of this object, resumes the CronJob$/);
-      assert.equal(parseManualChangeWarning(`[${rule}] ${path}\n${remedy}`)?.path, "spec.suspend");
+      assert.equal(changes[0]?.path, "spec.suspend");
     });
   }
 });
