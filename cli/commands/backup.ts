@@ -2,12 +2,14 @@
  * Implements the `backup` commands. A copy of the nightly CronJob's pod does the work, so this machine does not need
  * access to the brokers or the bucket.
  */
+
 import { calendarDaySpan } from "../../components/backup/job/archive/day.ts";
 import { isBackupId } from "../../components/backup/job/metadata/format.ts";
 import { AGENT_EXIT_CODES } from "../../components/shared/runtime/exit.ts";
 import { listCronJobPodSpecs } from "../../deploy/cluster/cluster.ts";
 import type { JobResultDocument } from "../../deploy/cluster/jobResults/document.ts";
 import { combineBackupAndArchive, JOB_RESULT_SHAPES } from "../../deploy/cluster/jobResults/shapes.ts";
+import { pinContext } from "../../deploy/cluster/pinContext.ts";
 import { UsageError } from "../../deploy/usageError.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { type BackupCommandRequest, isBackupCommandRunning, runBackupCommandInPod } from "../backup/backupPod.ts";
@@ -73,7 +75,7 @@ const hasCronJob = async ({ access, namespace }: NamespaceTarget, role: AgentCom
   (await listCronJobPodSpecs(access, namespace, role)).length > 0;
 
 const runOnPlatform = (input: BackupInput, work: (platform: NamespaceTarget) => Promise<JobOutcome>): Promise<void> =>
-  runJobCommand(input, async () => work(await resolvePlatform(input)));
+  runJobCommand(input, async () => work(pinContext(await resolvePlatform(input))));
 
 /** Creates a backup, then archives the records that have arrived since the last run. */
 export function runBackupCreate(input: BackupInput): Promise<void> {

@@ -4,6 +4,7 @@
  */
 
 import { JOB_RESULT_SHAPES } from "../../deploy/cluster/jobResults/shapes.ts";
+import { pinContext } from "../../deploy/cluster/pinContext.ts";
 import { UsageError } from "../../deploy/usageError.ts";
 import { type DrAgentCommand, type DrJobRequest, isDrJobRunning, runDrJob } from "../disasterRecovery/drPod.ts";
 import { confirmDataLoss, requireConfirmation } from "./confirm.ts";
@@ -58,7 +59,7 @@ function moveClients(
   confirm: (platform: NamespaceTarget) => Promise<void>,
 ): Promise<void> {
   return runJobCommand(input, async () => {
-    const platform = await resolvePlatform(input);
+    const platform = pinContext(await resolvePlatform(input));
     const job = describeJob(platform, "dr-switch", input, args);
     return runJobChange({ ...job, confirm: () => confirm(platform), losesRecords: input.sourceLost === true }, input);
   });

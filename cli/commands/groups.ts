@@ -1,4 +1,5 @@
 /** Implements `group list` and `group reset`. */
+
 import type {
   OffsetResetTarget,
   PartitionOffsetReset,
@@ -13,6 +14,7 @@ import {
   planOffsetReset,
   type TeamGroupLag,
 } from "../../deploy/cluster/groups.ts";
+import { pinContext } from "../../deploy/cluster/pinContext.ts";
 import { UsageError } from "../../deploy/usageError.ts";
 import { alignTableRows, pluralize } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
@@ -49,7 +51,7 @@ export async function runGroupList(input: ListInput): Promise<void> {
 
 async function resetOffsets(input: ResetInput): Promise<void> {
   const { stack, group, to, topic: topics = [] } = input;
-  const target = await resolveStackCluster(stack, input);
+  const target = pinContext(await resolveStackCluster(stack, input));
   const agent = createConsumerGroupsAgent(target);
   const { partitions, newGroup } = await planOffsetReset(agent, { group, topics, to });
   const plan = newGroup

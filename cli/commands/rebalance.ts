@@ -1,11 +1,14 @@
 /** Implements `rebalance`, which shows the brokers' imbalance and the smallest plan, asks, and moves replicas. */
+
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
+import type { BalanceScope } from "../../components/balance/job/input.ts";
 import {
   type BalanceJobLocation,
   followBalanceJob,
   runBalanceJob,
   stopBalanceJobs,
 } from "../../deploy/cluster/balance.ts";
+import { pinContext } from "../../deploy/cluster/pinContext.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { type ConfirmationFlags, requireConfirmation } from "./confirm.ts";
 import { type OutputFlags, printStderr, printStdout } from "./output.ts";
@@ -26,7 +29,7 @@ const CODES_BY_OUTCOME: Readonly<Record<BalanceReport["outcome"], number>> = {
 
 export async function runRebalance(input: RebalanceInput): Promise<void> {
   const { stack, json } = input;
-  const target = { ...(await resolveStackCluster(stack, input)), say: json ? printStderr : printStdout };
+  const target = { ...pinContext(await resolveStackCluster(stack, input)), say: json ? printStderr : printStdout };
   const confirm = () =>
     requireConfirmation(`Move these replicas of stack "${stack}" in context ${target.context}?`, input);
   const report = await runBalanceFlow(target, input, confirm);
@@ -47,13 +50,15 @@ async function runBalanceFlow(
   }
   const running = await followBalanceJob(target);
   if (running) return running;
+  let confirmed: BalanceScope | undefined;
   if (!flags.yes) {
     const planned = await runBalanceJob(target, "plan");
     if (planned.outcome === "refused") return planned;
     // A run that was killed after starting its last move leaves throttles behind, and `finish` removes them.
     if (planned.outcome === "even") return runBalanceJob(target, "finish");
     await confirm();
+    confirmed = planned.scope;
   }
   printStderr("Ctrl-C leaves the balance running; --pause stops it.");
-  return runBalanceJob(target, "move");
+  return runBalanceJob(target, "move", confirmed);
 }

@@ -5,7 +5,7 @@
 
 import { ApiException, type V1Job } from "@kubernetes/client-node";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
-import type { BalanceInput } from "../../components/balance/job/input.ts";
+import type { BalanceInput, BalanceScope } from "../../components/balance/job/input.ts";
 import { BALANCE_CRONJOB_NAME } from "../../components/balance/settingsView.ts";
 import type { Settings } from "../../components/settings.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
@@ -31,6 +31,7 @@ const PLAN_DEADLINE_SECONDS = 600;
 export async function runBalanceJob(
   target: BalanceJobLocation,
   action: BalanceInput["action"],
+  confirmed?: BalanceScope,
 ): Promise<BalanceReport> {
   const [namespace, name] = [target.settings.namespace.name, BALANCE_CRONJOB_NAME];
   const cronJob = await createKubernetesClient(target.access)
@@ -40,7 +41,8 @@ export async function runBalanceJob(
   const [container] = job?.template.spec?.containers ?? [];
   if (!job?.template.spec || !container?.command)
     throw new Error(`Namespace ${namespace} has no CronJob ${name}. Run \`up\` first.`);
-  const withAction = (arg: string) => (arg.startsWith("{") ? JSON.stringify({ ...JSON.parse(arg), action }) : arg);
+  const withAction = (arg: string) =>
+    arg.startsWith("{") ? JSON.stringify({ ...JSON.parse(arg), action, confirmed }) : arg;
   container.command = [...container.command.map(withAction), "--json"];
   // Only Jobs that move replicas are named after the CronJob, because `--pause` and a second command find them by that name.
   const run =

@@ -24,7 +24,8 @@ export async function restartConnector(
   const question = `Restart connector ${connector} of ${plan.workers.name} in context ${target.context}?`;
   if (plan.outcome === "unchanged" || !(await confirm(question))) return toOutcome(plan);
 
-  const result = await runConnectorJob(target, { ...request, action: "restart", workers: [plan.workers] });
+  const confirmed = plan.instances.filter(({ restarts }) => restarts).map(({ task }) => task);
+  const result = await runConnectorJob(target, { ...request, action: "restart", workers: [plan.workers], confirmed });
   if (result.outcome === "unhealthy") {
     const failure = `Connector ${connector} was restarted, but is not running: ${result.problem ?? ""}\nSee docs/runbooks/alerts.md#a-connector-has-failed.`;
     return { ...toOutcome(result), failure };

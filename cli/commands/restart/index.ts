@@ -1,5 +1,6 @@
 /** Implements `restart`, which shows a plan, asks for confirmation, and then restarts pods or a connector. */
 
+import { pinContext } from "../../../deploy/cluster/pinContext.ts";
 import { RestartRefusedError } from "../../../deploy/cluster/restart/errors.ts";
 import { UsageError } from "../../../deploy/usageError.ts";
 import { completeCommands } from "../../../kafka/values/commandLine.ts";
@@ -50,5 +51,6 @@ async function restartSelected(input: RestartInput, dialogue: RestartDialogue): 
     return restartPods(input, await resolveEngineTarget(stack, { ...input, readsOnly: true }), dialogue);
   }
   if (pod !== undefined) throw new UsageError(`found the pod '${pod}' and also --connector. Use only one of them.`);
-  return restartConnector(await resolveStackCluster(stack, input), { connector, onlyFailed: failed }, dialogue);
+  const target = pinContext(await resolveStackCluster(stack, input));
+  return restartConnector(target, { connector, onlyFailed: failed }, dialogue);
 }

@@ -1,6 +1,9 @@
 /** Restarts the pods of Kafka and ZooKeeper nodes, or follows the restart that an earlier command has started. */
+
 import { RESTART_RUNBOOK } from "../../../components/rollout/job/restart/runbook.ts";
 import { oneOffSelector } from "../../../deploy/cluster/cluster.ts";
+import { pinContext } from "../../../deploy/cluster/pinContext.ts";
+import { assertRestartIsConfirmed } from "../../../deploy/cluster/restart/confirmedPlan.ts";
 import { readDeployedNodes } from "../../../deploy/cluster/restart/deployedNodes.ts";
 import { RestartRefusedError } from "../../../deploy/cluster/restart/errors.ts";
 import {
@@ -30,7 +33,7 @@ export async function restartPods(
   { say, confirm }: RestartDialogue,
 ): Promise<RestartOutcome> {
   const { stack } = input;
-  const { access, settings } = resolveStackAccess(stack, engine);
+  const { access, settings } = pinContext(resolveStackAccess(stack, engine));
   if (input.context === undefined)
     await assertSameEnvironment(stack, { access, settings, context, namespace: settings.namespace.name });
   const nodes = await readDeployedNodes({ stack, access, settings }, engine);
@@ -71,5 +74,10 @@ export async function restartPods(
   say(formatRestartPlan(plan));
   if (!(await confirm(`Restart ${pluralize(plan.pods.length, "pod")} of stack "${stack}" in context ${context}?`)))
     return { report: { outcome: "planned", ...untouched } };
+  if (!input.yes) {
+    const current = await readDeployedNodes({ stack, access, settings }, engine);
+    const currentPlan = planRestart(current, await readNodePods(current), input);
+    assertRestartIsConfirmed({ nodes, plan }, { nodes: current, plan: currentPlan });
+  }
   return watch(() => runRestartJob(nodes, plan.pods, say));
 }

@@ -20,13 +20,15 @@ import { formatBytes } from "../../../kafka/values/units.ts";
 import { planBalance, planRackRepair } from "../../rollout/job/planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "../../rollout/job/reassign/cordon.ts";
 import { ReplicationThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
+import { PLAN_CHANGED_MESSAGE } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { LeaseHeldError, NO_LEASE, type OperationsLease } from "../../shared/runtime/lease.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { formatDataSizeSettings, readDeclaredVolumeBytes } from "./brokerVolumes.ts";
+import { describeUnconfirmedBalance, digestBalanceLayout } from "./confirmedPlan.ts";
 import { describeNearlyFullDisk, findNearlyFullDisks, type NearlyFullDisk } from "./fullDisks.ts";
 import { createBalanceGoals, isWorthBalancing } from "./goals.ts";
-import type { BalanceInput } from "./input.ts";
+import type { BalanceInput, BalanceScope } from "./input.ts";
 import {
   type BalanceExecutionOptions,
   type BalanceExecutionResult,
@@ -49,6 +51,8 @@ export interface BalanceReport {
     /** The disks that are nearly full even after the moves; absent if there are none. */
     readonly nearlyFull?: readonly NearlyFullDisk[];
   };
+  /** Only a plan with moves has it. The agents of release 0.6.0 and earlier do not report it. */
+  readonly scope?: BalanceScope;
   readonly moved?: Pick<BalanceExecutionResult, "partitions" | "bytes">;
 }
 
@@ -142,7 +146,8 @@ export async function rebalanceCluster(
   const cordoned = await retryUntilDeadline("the list of cordoned brokers", shortRetry, () =>
     findCordonedBrokers(cluster, state.brokers),
   );
-  const chosenPlan = planForAction(markCordonedBrokers(brokers, cordoned), partitions, input);
+  const markedBrokers = markCordonedBrokers(brokers, cordoned);
+  const chosenPlan = planForAction(markedBrokers, partitions, input);
   const { moves, ...figures } = chosenPlan.plan;
   const nearlyFull = findNearlyFullDisks(brokers, volumes, moves, input.keepFree);
   const plan = {
@@ -171,9 +176,12 @@ export async function rebalanceCluster(
     (copies.length > 0 ? findForeignThrottle(rates, throttle) : undefined) ??
     (tooBusy && writes.problem([tooBusy], throttle));
   if (obstacle !== undefined) return refuse(obstacle, plan);
+  const scope = { layout: digestBalanceLayout(markedBrokers, partitions, input), bytes: plan.bytes };
+  const unconfirmed = input.confirmed && describeUnconfirmedBalance(scope, input.confirmed);
+  if (unconfirmed !== undefined) return refuse(`${unconfirmed}; ${PLAN_CHANGED_MESSAGE}`, plan);
   if (action === "plan")
     return moves.length > 0
-      ? finish(AGENT_EXIT_CODES.drift, { outcome: "planned", plan })
+      ? finish(AGENT_EXIT_CODES.drift, { outcome: "planned", plan, scope })
       : finish(AGENT_EXIT_CODES.ok, { outcome: "even", plan });
 
   // Even a run without moves needs the Lease, because it elects leaders and removes throttles.

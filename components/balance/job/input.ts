@@ -3,12 +3,22 @@
 import type { DeclaredVolume } from "./brokerVolumes.ts";
 import type { ThrottlePacing } from "./guard/pacing.ts";
 
+/** What a user confirms with a plan. */
+export interface BalanceScope {
+  /** A digest of the brokers, the replica assignments and the settings that the plan was made for. */
+  readonly layout: string;
+  /** The bytes that the plan copies. */
+  readonly bytes: number;
+}
+
 export interface BalanceInput {
   /**
    * `plan` only shows the moves, and `move` executes them. `scheduled` runs unattended, so it executes them only if
    * that is worthwhile. `finish` starts nothing, waits for the running reassignments and removes their throttles.
    */
   readonly action: "plan" | "move" | "scheduled" | "finish";
+  /** The plan that `move` must keep to. Without it, any plan is accepted. */
+  readonly confirmed?: BalanceScope | undefined;
   /** The number of brokers in all pools. */
   readonly replicas: number;
   /** The declared size of the default pool's data volumes, in bytes. */

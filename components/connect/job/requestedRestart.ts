@@ -1,8 +1,10 @@
 /** Restarts one connector because a person has asked for it, and reports whether it runs afterwards. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
-import { getErrorMessage } from "../../../kafka/values/messageText.ts";
+import { getErrorMessage, summarizeList } from "../../../kafka/values/messageText.ts";
+import { PLAN_CHANGED_MESSAGE } from "../../shared/runtime/confirmedEffects.ts";
 import { describeFailureWithoutSecrets } from "./failure.ts";
 import { isConnectorSwitchedOver } from "./plan.ts";
 import { type ConnectorInfo, ConnectRestClient } from "./rest.ts";
@@ -20,6 +22,8 @@ export interface ConnectorRestartInput {
   readonly workers: readonly WorkerGroupRef[];
   readonly connector: string;
   readonly onlyFailed: boolean;
+  /** The tasks whose restart the user has confirmed, with null for the connector itself. By default any may restart. */
+  readonly confirmed?: readonly ConnectorInstance["task"][];
 }
 
 /** The connector itself or one of its tasks, before the restart. */
@@ -93,7 +97,7 @@ async function restartConnector(
   api: ConnectRestClient,
   workers: WorkerGroupRef,
   found: ConnectorInfo,
-  { action, connector: name, onlyFailed }: ConnectorRestartInput,
+  { action, connector: name, onlyFailed, confirmed }: ConnectorRestartInput,
   options: ConnectorRestartOptions,
 ): Promise<ConnectorRestartReport> {
   const reason = findRefusal(name, found);
@@ -105,6 +109,11 @@ async function restartConnector(
   if (action === "plan") {
     const problem = listStates(found).includes("FAILED") ? describeFailureWithoutSecrets(found) : undefined;
     return { outcome: "planned", workers, instances, problem };
+  }
+  const added = instances.filter(({ task, restarts }) => restarts && confirmed?.includes(task) === false);
+  if (added.length > 0) {
+    const names = summarizeList(added.map(({ task }) => (task === null ? "the connector itself" : `task ${task}`)));
+    return { outcome: "refused", reason: `The restart would now also include ${names}; ${PLAN_CHANGED_MESSAGE}.` };
   }
   await retryUntilDeadline(`the restart of ${name}`, options, () => api.restart(name, onlyFailed));
   const problem = await waitForResult(api, name, options);

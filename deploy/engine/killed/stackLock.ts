@@ -6,7 +6,7 @@ import { parse } from "yaml";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { findStateBackend } from "../../stateBackend.ts";
 import { determineProgress } from "../../status/deploymentProgress.ts";
-import { type ExportedState, exportState, readHistory } from "../../status/pulumiState.ts";
+import { type ExportedState, exportState, type HistoryEntry, readHistory } from "../../status/pulumiState.ts";
 import type { EngineOptions } from "../engine.ts";
 import { StackLockedError } from "../errors.ts";
 import { runOperation } from "../runOperation.ts";
@@ -23,10 +23,26 @@ export const tryExportState = (stack: string, options: EngineOptions): Promise<E
  * that the engine takes later keeps two operations apart.
  * @param state the stack's state, if the caller is already reading it
  */
-export async function findLockHolders(
+export function findLockHolders(
   stack: string,
   options: EngineOptions,
   state?: Promise<ExportedState | undefined>,
+): Promise<readonly string[]> {
+  return readLockHolders(stack, options, async () => {
+    const stored = await (state ?? tryExportState(stack, options));
+    return stored !== undefined && showsUnfinishedOperation(stored);
+  });
+}
+
+/** Like {@link findLockHolders}, but also finds an operation that has not written to the state in a bucket yet. */
+export const findLockHoldersToCancel = (stack: string, options: EngineOptions): Promise<readonly string[]> =>
+  readLockHolders(stack, options, () => Promise.resolve(true));
+
+/** The line of a holder stays the same for as long as it holds the lock, so lines can be compared. */
+async function readLockHolders(
+  stack: string,
+  options: EngineOptions,
+  needsProbe: () => Promise<boolean>,
 ): Promise<readonly string[]> {
   const workDir = options.workDir ?? PROJECT_ROOT;
   const backend = findStateBackend({ ...process.env, ...options.env }, workDir);
@@ -34,8 +50,7 @@ export async function findLockHolders(
   try {
     if (backend.startsWith("file://")) return readLockFiles(stack, backend, workDir);
     if (/^https?:/.test(backend)) return await findCloudOperation(stack, options);
-    const stored = await (state ?? tryExportState(stack, options));
-    return stored && showsUnfinishedOperation(stored) ? await probeLock(stack, options) : [];
+    return (await needsProbe()) ? await probeLock(stack, options) : [];
   } catch {
     return [];
   }
@@ -92,11 +107,14 @@ function readLockFiles(stack: string, backend: string, workDir: string): string[
 /** The history is read first, because `pulumi stack` loads the whole state and does not tell a preview from an update. */
 async function findCloudOperation(stack: string, options: EngineOptions): Promise<string[]> {
   const history = await readHistory(stack, { ...options, timeoutMs: READ_TIMEOUT_MS });
-  const latest = history.find(({ kind }) => kind !== "preview");
+  const latest: (HistoryEntry & { readonly startTime?: string }) | undefined = history.find(
+    ({ kind }) => kind !== "preview",
+  );
   if (latest?.result !== "in-progress") return [];
   const { value } = await runOperation(stack, "state", options, (opened) => runStackCommand(opened, ["stack"]));
   const [, since, author] = / in progress:\s+Started: (.+)\s+Requested By: (.+)/.exec(value) ?? [];
-  return since === undefined ? [] : [`${latest.kind} requested by ${author}, started ${since}`];
+  // `since` is relative, such as "3 minutes ago", so it does not identify the operation.
+  return since === undefined ? [] : [`${latest.kind} requested by ${author}, started ${latest.startTime ?? since}`];
 }
 
 const showsUnfinishedOperation = (state: ExportedState): boolean =>
@@ -107,7 +125,7 @@ const MISSING_RESOURCE_URN = "urn:pulumi:none::none::kafka:index:LockProbe::none
 /**
  * Asks a backend such as S3 or PostgreSQL, whose locks only the CLI can read. The CLI locks the stack before it previews
  * a refresh, and the preview then fails on the missing target, so nothing is written. This holds a free lock for a
- * moment, so it is done only after an unfinished operation.
+ * moment, so it is done only after an unfinished operation, and for `cancel`.
  */
 export async function probeLock(stack: string, options: EngineOptions): Promise<readonly string[]> {
   try {

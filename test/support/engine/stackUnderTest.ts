@@ -70,6 +70,37 @@ export interface CommandResult {
   readonly output: string;
 }
 
+export interface TerminalUser {
+  readonly answer: string;
+  /** Runs while the command's question is open. */
+  readonly duringQuestion: () => Promise<unknown>;
+}
+
+const OPEN_QUESTION = /\[y\/N\] |to continue: /;
+
+/** Runs Node.js with a terminal, which combines standard output and standard error. It needs Linux's `script`. */
+async function runOnTerminal(args: readonly string[], options: object, user: TerminalUser): Promise<CommandResult> {
+  const line = [process.execPath, ...args].map((word) => `'${word}'`).join(" ");
+  const child = spawn("script", ["-qec", line, "/dev/null"], options);
+  const closed = once(child, "close");
+  let output = "";
+  const asked = new Promise<boolean>((resolve) => {
+    child.stdout.on("data", (chunk: Buffer) => {
+      output += chunk.toString();
+      if (OPEN_QUESTION.test(output)) resolve(true);
+    });
+  });
+  try {
+    assert.ok(await Promise.race([asked, closed.then(() => false)]), `The command did not ask:\n${output}`);
+    await user.duringQuestion();
+    child.stdin.write(`${user.answer}\n`);
+    await closed;
+  } finally {
+    child.kill();
+  }
+  return { code: child.exitCode, stdout: output, output };
+}
+
 export class StackUnderTest {
   readonly name: string;
   readonly namespace: string;
@@ -246,7 +277,12 @@ export class StackUnderTest {
     return this.#spawn([verb, this.name, ...flags], env);
   }
 
-  async #spawn(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): Promise<CommandResult> {
+  /** Like {@link run}, for a command that asks. A change of the stack file during the question is undone afterwards. */
+  runOnTerminal(user: TerminalUser, verb: string, ...flags: string[]): Promise<CommandResult> {
+    return this.#spawn([verb, this.name, ...flags], {}, user);
+  }
+
+  async #spawn(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}, user?: TerminalUser): Promise<CommandResult> {
     const { configFile, env } = this.#options;
     await openPulumiStack(this.name, this.#options);
     // The command reads stack files only from the project's folder.
@@ -254,6 +290,7 @@ export class StackUnderTest {
     copyFileSync(configFile, copy, constants.COPYFILE_EXCL);
     try {
       const options = { cwd: PROJECT_ROOT, env: { ...process.env, ...env, ...extraEnv } };
+      if (user) return await runOnTerminal(["deploy/command.mjs", ...args], options, user);
       const child = spawn(process.execPath, ["deploy/command.mjs", ...args], options);
       child.stdin.end();
       const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);

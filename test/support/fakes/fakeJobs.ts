@@ -72,6 +72,15 @@ export async function startFakeJobs(): Promise<FakeJobs> {
     [/^GET .*\/jobs\/([^/]+)$/, ([, name]) => fake.jobs.find(({ metadata }) => metadata.name === name) ?? 404],
     [/^GET .*\/cronjobs$/, () => ({ items: fake.scheduled.map((spec) => ({ spec: { jobTemplate: inJob(spec) } })) })],
     [
+      /^GET .*\/cronjobs\/kafka-([^/]+)$/,
+      ([, name]) => {
+        const spec = (fake.scheduled as FakeJob["spec"]["template"]["spec"][]).find(
+          ({ containers }) => containers[0]?.name === name,
+        );
+        return spec ? { spec: { jobTemplate: inJob(spec) } } : 404;
+      },
+    ],
+    [
       /^GET .*\/pods\/([^/]*)\/log$/,
       ([, name], _body, query) => {
         const job: Partial<FakeJob> | undefined = fake.jobs.find(({ metadata }) => metadata.name === name);

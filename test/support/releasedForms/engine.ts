@@ -27,6 +27,8 @@ export interface EngineScenario {
   readonly reconcileJob?: { readonly error?: string };
   /** The provider's context in the state of a deployed stack. Null means that it uses the current context. */
   readonly storedContext?: string | null;
+  /** More resources in the state, which a test may change while a command runs. */
+  readonly storedResources?: readonly object[];
   /** Is called when a preview has made its plan. */
   readonly afterPreview?: () => void;
 }
@@ -123,7 +125,8 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
     exportStack: () => {
       const urn = `urn:pulumi:${name}::kafka-platform::pulumi:providers:kubernetes::kubernetes`;
       const provider = { urn, inputs: { kubeconfig: "", context: storedContext ?? undefined } };
-      return Promise.resolve({ deployment: { resources: storedContext === undefined ? [] : [provider] } });
+      const resources = [...(storedContext === undefined ? [] : [provider]), ...(scenario.storedResources ?? [])];
+      return Promise.resolve({ deployment: { resources } });
     },
     cancel: () => {
       record(`${describeState(env)} state: cancel ${name}`);

@@ -7,25 +7,28 @@
  * | $KUBECONFIG  | current         | second        |
  * | `other.yaml` | other           | second        |
  */
+
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import fs, { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
-import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { mock } from "node:test";
 import { parse, stringify } from "yaml";
 import { FakeLaptop } from "../fakes/laptop.ts";
 import { projectPath } from "../paths.ts";
 import { type CommandResult, runCommandInProcess } from "../processes/inProcessCommand.ts";
+import { createTerminalInput } from "../processes/question.ts";
 import { type ClusterScenario, RecordingClusters } from "./clusters.ts";
 import { type EngineScenario, replaceEngine, SHOP_SETTINGS } from "./engine.ts";
 
 export interface Scenario extends ClusterScenario, EngineScenario {
   /** What the user types on a terminal. Without it, standard input is not a terminal. */
   readonly answer?: string;
+  /** Is called while the command waits for the answer. */
+  readonly duringQuestion?: () => unknown;
   readonly env?: Readonly<Record<string, string>>;
   /** Lines to append to Pulumi.shop.yaml. */
   readonly moreSettings?: string;
@@ -200,8 +203,7 @@ export class Workstation {
     if (name.includes("/")) return runAsProcess(name, args, folder);
     // The `local` commands read the cache folder's path when they are loaded, which another test may have done.
     if (name === "local") return runAsProcess("deploy/command.mjs", [name, ...args], folder);
-    const { answer } = scenario;
-    const stdin = Object.assign(Readable.from(answer ? [`${answer}\n`] : []), { isTTY: answer !== undefined });
+    const stdin = createTerminalInput(scenario.answer, scenario.duringQuestion);
     const stdinStub = mock.getter(process, "stdin", () => stdin);
     const restoreEngine = replaceEngine(scenario, (effect) => this.effects.push(effect));
     const removeOverlay = overlayStackFile(folder);

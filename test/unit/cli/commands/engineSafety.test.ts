@@ -87,6 +87,20 @@ describe("the commands that run the engine", () => {
     );
   });
 
+  for (const [line, moment] of [
+    ["destroy shop", "duringQuestion"],
+    ["destroy shop --yes --allow-data-loss", "afterPreview"],
+  ] as const) {
+    it(`${line} deletes nothing if another deployment has changed the state since the plan`, async () => {
+      const storedResources: object[] = [];
+      const deploy = () => storedResources.push({ urn: "urn:pulumi:shop::kafka-platform::Namespace::clients" });
+      const given = { answer: "shop", storedResources, [moment]: deploy };
+      const { status, stderr, effects } = await workstation.run(line, given);
+      assert.deepEqual([status, effects], [11, ["current, login state: previewDestroy shop"]]);
+      assert.match(stderr, /the stack was changed after the preview\. Nothing was changed/);
+    });
+  }
+
   it("up does not deploy a stack file that was edited after its preview", async () => {
     const afterPreview = (): void => {
       const file = projectPath("Pulumi.shop.yaml");

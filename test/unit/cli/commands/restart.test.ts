@@ -1,6 +1,6 @@
 /** The `restart` command and the Job of `migrate volumes`, against an API server on loopback and a stand-in for the Pulumi CLI. */
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import type { V1PodSpec } from "@kubernetes/client-node";
@@ -76,9 +76,14 @@ describe("the commands that restart pods and connectors", () => {
       }),
     );
 
-  function restart(input: Partial<PodRestartInput> = {}, answer = true) {
+  function restart(input: Partial<PodRestartInput> = {}, answer = true, duringQuestion?: () => unknown) {
     api.others.splice(0, api.others.length, ...nodePods());
-    const dialogue = { say: (line: string) => void said.push(line), confirm: () => Promise.resolve(answer) };
+    const confirm = (): Promise<boolean> => {
+      duringQuestion?.();
+      api.others.splice(0, api.others.length, ...nodePods());
+      return Promise.resolve(answer);
+    };
+    const dialogue = { say: (line: string) => void said.push(line), confirm };
     return restartPods({ stack: "shop", ...input }, { engine: engine(), context: "fake" }, dialogue);
   }
 
@@ -149,6 +154,39 @@ describe("the commands that restart pods and connectors", () => {
       said.join("\n"),
       /kafka-0 +broker +outdated +starting\nkafka-2 +broker +outdated +Ready\n[^]*while kafka-1 is starting/,
     );
+  });
+
+  for (const [what, duringQuestion, refusal] of [
+    ["another pod becomes outdated", () => pods.set("kafka-2", { revision: "old" }), /also include kafka-2\./],
+    ["another broker fails", () => pods.set("kafka-1", { ready: "False" }), /while kafka-1 is starting/],
+    [
+      "the pod template changes",
+      () => Object.assign(api.objects.get("statefulsets")?.[0] ?? {}, { status: { updateRevision: "newer" } }),
+      /StatefulSet kafka has a new pod template/,
+    ],
+    [
+      "a deployment adds a broker",
+      () => {
+        deploy({ kafka: { replicas: 4 } });
+        setStatefulSets({ ...APPS, kafka: 4 });
+      },
+      /has changed the stack's nodes/,
+    ],
+  ] as const) {
+    it(`restarts nothing if ${what} during the question`, async () => {
+      pods.set("kafka-0", { revision: "old" });
+      await assert.rejects(restart({ outdated: true }, true, duringQuestion), refusal);
+      assert.deepEqual(startedPods(), []);
+    });
+  }
+
+  it("keeps to the cluster and the pod that it showed, if the context and the pod change during the question", async () => {
+    await restart({ pods: ["kafka-1"] }, true, () => {
+      pods.set("kafka-1", { uid: "replaced" });
+      const kubeconfig = readFileSync(api.kubeconfig, "utf8");
+      writeFileSync(api.kubeconfig, kubeconfig.replace('"current-context":"fake"', '"current-context":"other"'));
+    });
+    assert.deepEqual(requested().pods, [{ name: "kafka-1", uid: "kafka-1" }]);
   });
 
   it("warns about downtime and about an unfinished deployment", async () => {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { hostname, tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
-import { findLockHolders } from "../../../../../deploy/engine/killed/stackLock.ts";
+import { findLockHolders, findLockHoldersToCancel } from "../../../../../deploy/engine/killed/stackLock.ts";
 import { cancel, type EngineOptions } from "../../../../../deploy/index.ts";
 import { Workstation } from "../../../../support/releasedForms/workstation.ts";
 
@@ -45,21 +45,24 @@ describe("the lock of a stack", () => {
     for (const stack of ["old", "organization/other/shop"]) assert.deepEqual(await findLockHolders(stack, options), []);
   });
 
-  it("is probed in a bucket only after an unfinished operation", async () => {
+  it("is probed in a bucket only after an unfinished operation, and for cancel", async () => {
     const locked = `refresh*) printf 'error: the stack is currently locked by 1 lock(s).\\n  s3://a: ${HOLDER}' >&2; exit 1 ;;`;
     assert.deepEqual(await findLockHolders("shop", withCli("s3://a", `"stack export"*) echo {} ;;\n${locked}`)), []);
     assert.doesNotMatch(calls(), /refresh/);
+    assert.deepEqual(await findLockHoldersToCancel("shop", withCli("s3://a", locked)), [`s3://a: ${HOLDER}`]);
     const options = withCli("s3://a", `"stack export"*) ${PENDING_STATE} ;;\n${locked}`);
     assert.deepEqual(await findLockHolders("shop", options), [`s3://a: ${HOLDER}`]);
   });
 
   it("is held in Pulumi Cloud by an operation in progress, unless that is a preview", async () => {
     const holders = (kind: string, result: string) => {
-      const history = `"stack history"*) echo '${JSON.stringify([{ kind, result }])}' ;;`;
+      const history = `"stack history"*) echo '${JSON.stringify([{ kind, result, startTime: "2027-01-01T10:00:00.000Z" }])}' ;;`;
       const summary = `"stack --stack"*) printf '    Update in progress:\\n\\tStarted: 3 minutes ago\\n\\tRequested By: ci\\n' ;;`;
       return findLockHolders("shop", withCli("https://pulumi.example", `${history}\n${summary}`));
     };
-    assert.deepEqual(await holders("update", "in-progress"), ["update requested by ci, started 3 minutes ago"]);
+    assert.deepEqual(await holders("update", "in-progress"), [
+      "update requested by ci, started 2027-01-01T10:00:00.000Z",
+    ]);
     assert.deepEqual(await holders("update", "failed"), []);
     assert.deepEqual(await holders("preview", "in-progress"), []);
   });
@@ -89,6 +92,34 @@ describe("the lock of a stack", () => {
         assert.match(stderr, /ci@runner \(pid 7\) at 2027.*cancel shop/s);
       });
     }
+
+    /** @param hadLock whether the lock of a dead operation exists before the question */
+    const runWithNewLock = (line: string, answer: string, hadLock: boolean) => {
+      if (hadLock) write(".pulumi/locks/shop/a.json", JSON.stringify(LOCK));
+      const duringQuestion = (): void => {
+        write(".pulumi/locks/shop/a.json", JSON.stringify({ ...LOCK, pid: 8 }));
+      };
+      return workstation.run(line, { answer, duringQuestion, env: { PULUMI_BACKEND_URL: `file://${workDir}` } });
+    };
+
+    it("is shown and released by cancel", async () => {
+      const { status, stderr, effects } = await runLocked("cancel shop");
+      assert.deepEqual([status, effects], [0, ["start state: cancel shop"]]);
+      assert.ok(stderr.includes(`Lock: ${HOLDER}\n`), stderr);
+    });
+
+    for (const hadLock of [true, false]) {
+      it(`is kept by cancel if it was taken during the question, ${hadLock ? "after" : "without"} an earlier lock`, async () => {
+        const { status, stderr, effects } = await runWithNewLock("cancel shop", "y", hadLock);
+        assert.deepEqual([status, effects], [6, []]);
+        assert.match(stderr, /locked by another operation:\n.*\(pid 8\)/);
+      });
+    }
+
+    it("stops destroy if it was taken during the question", async () => {
+      const { status, effects } = await runWithNewLock("destroy shop", "shop", false);
+      assert.deepEqual([status, effects], [6, ["current, start state: previewDestroy shop"]]);
+    });
 
     it("does not stop a dry run", async () => {
       assert.match((await runLocked("up shop --dry-run")).effects.join(), /preview shop$/);
