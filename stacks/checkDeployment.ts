@@ -203,6 +203,7 @@ async function runChecks(
     ...(held?.warnings ?? []),
     ...clusterWarnings,
     ...manualChanges.warnings,
+    ...(ownershipWarnings.some(doubtsCluster) ? [] : manualChanges.missingObjectWarnings),
     ...findOutdatedPodWarnings(previous, settings, live),
   ];
 
@@ -222,14 +223,15 @@ async function runChecks(
     ...(approvals && { approvals }),
   };
 
+  const isPlatformFound = !ownershipWarnings.some(doubtsCluster) && live.some(({ kind }) => kind === "Service");
   const plan: PlatformPlan = {
     ...(location.name !== undefined && { name: location.name }),
     basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings),
     ...removals,
     ...planChanges(previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
     manualChanges: manualChanges.changes,
-    // In a cluster that may not be the stack's own, a refresh would make the state forget the real objects.
-    missingObjects: ownershipWarnings.some(doubtsCluster) ? [] : manualChanges.missingObjects,
+    // Only an explicit refresh may rebuild a platform that is gone, because it may run in another cluster or need a recovery.
+    missingObjects: isPlatformFound ? manualChanges.missingObjects : [],
     ...(held && { held: held.pending }),
     volumes: identity.volumePlan,
     downPods: formatDownPodWarnings(previous, settings, live),

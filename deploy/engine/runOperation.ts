@@ -6,7 +6,7 @@ import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import type { AffectedOptions } from "../affected/find.ts";
 import { createSettingsRecorder, type PlannedSettings } from "../affected/settingsRecorder.ts";
-import { createPlanFingerprint, createPlanRecorder, type PlanRecorder, readVersions } from "../plan/fingerprint.ts";
+import { createPlanRecorder, fingerprintPlan } from "../plan/fingerprint.ts";
 import { toPlanFields } from "../plan/resultFields.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
 import type { ClusterGuardOptions, GuardedOperation } from "./clusterGuard.ts";
@@ -93,16 +93,6 @@ const EMPTY_SUMMARY: EngineEventSummary = {
   changesOutputs: true,
 };
 
-/** Computes a preview's fingerprint. `target` is looked up concurrently with the preview, because both are slow. */
-async function computeFingerprint(
-  { stack: { workspace } }: OpenedPulumiStack,
-  target: Promise<unknown> | undefined,
-  planned: PlanRecorder,
-): Promise<string> {
-  const versions = readVersions(workspace.pulumiVersion);
-  return createPlanFingerprint({ target: await target, versions, ...planned.parts() });
-}
-
 /** The results of a preview that the following `up` reuses, to avoid calling the CLI again. */
 export interface PreviewCacheEntry {
   readonly opened: OpenedPulumiStack;
@@ -179,6 +169,7 @@ export async function runOperation<T>(
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
     const [planned, settings] = [createPlanRecorder(), createSettingsRecorder()];
+    // The target is looked up while the preview runs, because both are slow.
     const target = isPreview
       ? import("../plan/planTarget.ts").then((targetModule) =>
           targetModule.identifyPlanTarget(name, options, found.stack.workspace),
@@ -200,7 +191,7 @@ export async function runOperation<T>(
       .filter(({ severity }) => severity === "warning")
       .map((warning) => ({ ...warning, text: complete(warning.text) }));
     const seconds = Math.round((performance.now() - begin) / 100) / 10;
-    const result: OperationResult = {
+    const summary: OperationResult = {
       stack: name,
       operation: operation as Operation,
       changes,
@@ -208,11 +199,13 @@ export async function runOperation<T>(
       warnings,
       ...toPlanFields(channel?.isComplete() === false ? undefined : (channel?.plans() ?? []), isPreview),
       ...planned.settingsOverview(),
-      ...(isPreview ? { fingerprint: await computeFingerprint(found, target, planned) } : {}),
       isUpToDate: isPreview && steps.length === 0 && !changesOutputs,
       seconds,
     };
-    if (isPreview) previews.set(result, { opened: found, outputs, settings: settings.settings() });
+    if (!isPreview) return { value, result: summary, outputs };
+    const fingerprint = fingerprintPlan(summary, planned, await target, found.stack.workspace.pulumiVersion);
+    const result = { ...summary, fingerprint };
+    previews.set(result, { opened: found, outputs, settings: settings.settings() });
     return { value, result, outputs };
   } catch (error) {
     const context: EngineFailureContext = {

@@ -11,6 +11,7 @@ import type { AppliedSettingsByPath } from "../../stacks/state/appliedSettings.t
 import { isFinishedStashUrn, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { whyItMatters } from "./dataLoss.ts";
+import { findUndoneChanges } from "./manualChanges.ts";
 import { describeNewStack, sectionsWithEnabledFlag } from "./newStack.ts";
 
 /**
@@ -47,6 +48,34 @@ const sortKeys = (item: unknown): unknown =>
 
 export const createPlanFingerprint = (parts: Readonly<Record<FingerprintPart, unknown>>): string =>
   [FORMAT_VERSION, ...PART_NAMES.map((name) => digest(parts[name]))].join(".");
+
+/** Every account that can preview can list these kinds, so the approver and the deployer see the same changes to them. */
+const ALWAYS_VISIBLE_KINDS: readonly string[] = [
+  "StatefulSet",
+  "Deployment",
+  "CronJob",
+  "PodDisruptionBudget",
+  "Service",
+];
+
+export function fingerprintPlan(
+  preview: OperationResult,
+  recorder: PlanRecorder,
+  target: unknown,
+  pulumiVersion: string,
+): string {
+  const { steps, ...parts } = recorder.parts();
+  // The inputs of a step do not show that it overwrites a manual change.
+  const undone = preview.steps
+    .flatMap((step) => findUndoneChanges(preview, step))
+    .flatMap(({ kind, title, path }) => (ALWAYS_VISIBLE_KINDS.includes(kind) ? `${title} ${path}` : []));
+  return createPlanFingerprint({
+    ...parts,
+    target,
+    versions: readVersions(pulumiVersion),
+    steps: [steps, undone.sort()],
+  });
+}
 
 /** Returns the parts that differ, or all parts if the approved fingerprint has a different format. */
 export function diffFingerprints(approved: string, now: string): FingerprintPart[] {
@@ -137,7 +166,7 @@ export function readPackageVersions(): Readonly<Record<string, string>> {
   return { "kafka-platform": version, ...Object.fromEntries(pulumiPackages) };
 }
 
-export const readVersions = (pulumi: string): Readonly<Record<string, string>> => ({
+const readVersions = (pulumi: string): Readonly<Record<string, string>> => ({
   ...readPackageVersions(),
   pulumi,
 });

@@ -59,7 +59,7 @@ export interface PlatformPlan extends Removals {
   readonly restarts: Restarts;
   /** The deployment undoes such a change if it updates the object. */
   readonly manualChanges: readonly ManualChange[];
-  /** The objects that the state contains and the cluster lacks. Only a deployment that refreshes can recreate them. */
+  /** The objects that the state contains and the cluster lacks. The deploy library refreshes in order to recreate them. */
   readonly missingObjects: readonly ObjectReference[];
   /** Describes the change that waits for a maintenance window, if there is one. The first line says until when. */
   readonly held?: readonly string[];

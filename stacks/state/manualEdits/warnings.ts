@@ -118,6 +118,6 @@ export function missingObjectWarning(objects: readonly ObjectReference[]): Setti
     path: "kubernetes",
     found: objects.length === 1 ? "a missing object" : `${objects.length} missing objects`,
     expected: "every object in Pulumi's state",
-    remedy: `run \`pulumi up --refresh\`, which recreates ${pronoun}; without \`--refresh\`, an update of a missing object fails`,
+    remedy: `unless the plan recreates ${pronoun}, deploy with \`--refresh\`; otherwise an update of a missing object fails`,
   };
 }

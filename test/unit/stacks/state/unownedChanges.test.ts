@@ -201,7 +201,7 @@ describe("missing objects", () => {
     assert.deepEqual(missingObjects, [{ kind: "Service", name: "kafka-0", namespace: SETTINGS.namespace.name }]);
     assert.match(
       missingObjectWarnings.map(formatProblemBlock).join(),
-      /^The cluster no longer has Service kafka-0 in namespace .*`pulumi up --refresh`, which recreates it/s,
+      /^The cluster no longer has Service kafka-0 in namespace .*unless the plan recreates it, deploy with `--refresh`/s,
     );
   });
 
