@@ -445,7 +445,7 @@ endurance/pendingBroker:
   last: {passed: 1, seconds: 439, date: 2026-12-31, commit: 1a194681}
 endurance/planContract:
   class: rotation
-  folders: [components/topics, stacks/approvals, deploy/plan]
+  folders: [components/topics, stacks/approvals, stacks/plan, deploy/plan]
   last: {passed: 5, seconds: 168, date: 2027-01-02, commit: "166bccd8"}
 endurance/poolDiskGuard:
   class: rotation
@@ -607,6 +607,12 @@ engine/alerts:
   last: {passed: 82, seconds: 47, date: 2027-01-02, commit: "7443c870"}
 engine/backupBucket:
   class: manual
+engine/confirmedPlan:
+  class: rotation
+  folders: [stacks/plan, deploy/engine, cli/commands/engine, deploy/steps]
+engine/destroyAndCancel:
+  class: rotation
+  folders: [cli/commands/engine, deploy/engine]
 engine/dryRun:
   class: rotation
   folders: [components, stacks/presets]

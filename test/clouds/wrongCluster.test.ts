@@ -1,6 +1,7 @@
 /** Two stacks use the same namespace in two clusters, and one of them is run against the other's cluster. */
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { KubernetesObject } from "@kubernetes/client-node";
@@ -10,6 +11,7 @@ import * as deploy from "../../deploy/index.ts";
 import { formatDeployPlan } from "../../deploy/plan/progress.ts";
 import { CloudStack } from "../support/clouds/cloudStack.ts";
 import { ImitatedCloud, sharedCloud } from "../support/clouds/imitatedCloud.ts";
+import { projectPath } from "../support/paths.ts";
 
 const NAMESPACE = "kafka-twin";
 const CORE = `/api/v1/namespaces/${NAMESPACE}`;
@@ -28,6 +30,23 @@ const DEV: SettingsInput = {
 function readState({ name, options }: CloudStack): unknown {
   const backend = fileURLToPath(options.env?.["PULUMI_BACKEND_URL"] ?? "");
   return JSON.parse(readFileSync(join(backend, `.pulumi/stacks/kafka-platform/${name}.json`), "utf8"));
+}
+
+const listUids = (state: unknown): string[] =>
+  JSON.stringify(state)
+    .match(/"uid":"[^"]+"/g)
+    ?.sort() ?? assert.fail();
+
+/** Calls `work` with the folder of a project that runs this program, and that asks Pulumi to refresh in every operation. */
+async function inRefreshingProject(work: (workDir: string) => Promise<void>): Promise<void> {
+  const workDir = mkdtempSync(join(tmpdir(), "kafka-platform-refreshing-"));
+  const additions = `main: ${projectPath("deploy/program.mjs")}\noptions: { refresh: always }\n`;
+  writeFileSync(join(workDir, "Pulumi.yaml"), readFileSync(projectPath("Pulumi.yaml"), "utf8") + additions);
+  try {
+    await work(workDir);
+  } finally {
+    rmSync(workDir, { recursive: true });
+  }
 }
 
 describe("a stack that is run against another stack's cluster", function () {
@@ -106,6 +125,18 @@ describe("a stack that is run against another stack's cluster", function () {
     assert.deepEqual(readState(dev), state);
   });
 
+  it("keeps its state there if its project always refreshes", () =>
+    inRefreshingProject(async (workDir) => {
+      const state = readState(dev);
+      await assertRefused("wrong-cluster", () => dev.up({ ...inProd(), workDir }));
+      await assertRefused("wrong-cluster", () => dev.up({ ...inProd(), workDir, dataLoss: "refuse" }));
+      assert.deepEqual(readState(dev), state);
+      // Without the explicit `--refresh=false`, the engine would refresh here, and no guard would run before it.
+      await assertRefused("wrong-cluster", () => dev.up({ ...inProd(), workDir, refresh: false }));
+      assert.deepEqual(listUids(readState(dev)), listUids(state));
+      assert.ok((await dev.preview({ workDir })).steps.length > 0);
+    }));
+
   it("is refused while the other stack has no StatefulSet, which that stack can still recreate", async () => {
     await prodCloud.api.delete(STATEFUL_SETS);
     await assertRefused("wrong-cluster", () => dev.destroy(inProd()));
@@ -124,5 +155,8 @@ describe("a stack that is run against another stack's cluster", function () {
     assert.equal(await devCloud.api.exists(CORE), false);
     const env = { ...prod.options.env, KUBECONFIG: devCloud.kubeconfigPath() };
     await assertRefused("stack-not-in-cluster", () => deploy.refresh(prod.name, { ...prod.options, env }));
+    const state = readState(prod);
+    await inRefreshingProject((workDir) => assertRefused("stack-not-in-cluster", () => prod.up({ env, workDir })));
+    assert.deepEqual(readState(prod), state);
   });
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
-import { losses } from "../../deploy/index.ts";
+import { losses, RefusedByRuleError } from "../../deploy/index.ts";
 import { setTopicConfig, topicFacts, topicNames, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
@@ -26,7 +26,14 @@ describe("a plan as a contract", function () {
       preset: "none",
       kafka: { replicas: 1, diskGuard: null },
       controllers: { mode: "combined" },
-      ...topics({ audit: { retention: "1d" }, orders: { retention: "7d" }, scratch: {}, refunds: {}, drafts: {} }),
+      ...topics({
+        audit: { retention: "1d" },
+        orders: { retention: "7d" },
+        scratch: {},
+        refunds: {},
+        drafts: {},
+        "auth.token": {},
+      }),
     });
     await platform.up();
   });
@@ -53,7 +60,7 @@ describe("a plan as a contract", function () {
     await keepDays("orders", 30);
     await assert.rejects(
       platform.up({}, { approved: outdated.fingerprint ?? "" }),
-      /orders: retention\.ms: Kafka has 30d, the stack file says 2d/,
+      (error) => error instanceof RefusedByRuleError && error.problems[0]?.found === "retention.ms 30d in Kafka",
     );
     assert.equal(await keptDays("orders"), 30);
     const plan = await platform.preview();
@@ -61,6 +68,34 @@ describe("a plan as a contract", function () {
     await platform.up({}, { approved: plan.fingerprint ?? "" });
     assert.equal(await keptDays("orders"), 2);
     assert.ok((await platform.preview()).isUpToDate);
+  });
+
+  it("needs --allow-data-loss to delete a topic, whatever the variables contain and the topic is called", async () => {
+    platform.configure(topics({ "auth.token": { state: "absent" } }));
+    const words = ["This", "deployment", "deletes", "data", "auth.token", "deleted", "records", "losses", "line"];
+    const env = {
+      ...Object.fromEntries(words.map((word, index) => [`SERVICE_${index}_PASSWORD`, word])),
+      PULL_SECRET_NAME: "data",
+      REGISTRY_TOKEN_USER: "deploy",
+    };
+    const refused = await platform.stack.runWithEnv(env, "up", "--yes");
+    assert.equal(refused.code, 8, refused.output);
+    assert.match(refused.output, /^Data that is lost:\n {2}auth\.token: deleted, with all its records$/m);
+    assert.ok(await exists("auth.token"));
+
+    const allowed = await platform.stack.runWithEnv(env, "up", "--yes", "--allow-data-loss");
+    assert.equal(allowed.code, 0, allowed.output);
+    assert.ok(!(await exists("auth.token")));
+    platform.keep(topics({ "auth.token": { state: "absent" } }));
+  });
+
+  it("keeps a retention that another deployment raises while up waits for its answer", async () => {
+    platform.configure(topics({ invoices: {} }));
+    platform.keep(topics({ audit: { retention: "30d" } }));
+    const duringQuestion = () => platform.up({}, { dataLoss: "allow" });
+    const { code, output } = await platform.stack.runOnTerminal({ answer: "y", duringQuestion }, "up");
+    assert.equal(code, 11, output);
+    assert.deepEqual([await keptDays("audit"), await exists("invoices")], [30, false]);
   });
 
   it("keeps a topic that replaced the topic of the plan", async () => {
