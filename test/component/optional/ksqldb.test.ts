@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { expandVolumesCommand } from "../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
+import { planChanges } from "../../../stacks/plan/changes.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
@@ -45,9 +46,8 @@ describe("KafkaKsqldb", () => {
     const { settings } = loadTestSettings({ ksqldb });
     const previous = { applied: flattenAppliedSettings(settings) };
     const planFor = async (spec: object) => {
-      const { outputs } = await runWithMocks(() =>
-        buildChangeOutputs(previous, settings, [], pulumi.output(true), { ksqldb: { spec } }),
-      );
+      const plan = { ...planChanges(previous, settings, { rolledOut: { ksqldb: { spec } } }), volumes: [] };
+      const { outputs } = await runWithMocks(() => buildChangeOutputs(previous, settings, plan, pulumi.output(true)));
       return outputs["restartPlan"];
     };
     assert.deepEqual(await planFor({}), [

@@ -4,7 +4,6 @@
  */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
-import { isRestartLine } from "../../../deploy/plan/podChanges.ts";
 import type { StateResources } from "../../../stacks/state/engineCalls.ts";
 import { type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
 import { allowUntilTomorrow } from "../../support/settings/overrides.ts";
@@ -68,7 +67,6 @@ describe("the objects in the state", function () {
       laterRestart("kafka"),
       `  added: ${ADDRESS}`,
     ]);
-    assert.ok(isRestartLine(laterRestart("kafka")));
   });
 
   it("announce a later restart for other names and for another lifetime", async () => {

@@ -1,12 +1,7 @@
 /** Tests how a deployment continues from the state that the previous deployment left. */
 import assert from "node:assert/strict";
-import { randomUUID } from "node:crypto";
-import { rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { StateResources } from "../../../stacks/state/engineCalls.ts";
-import { PREVIEW_DIGEST_FILE_ENV } from "../../../stacks/state/previewGuard.ts";
 import type { FinishedUpdateRecord, RolloutRecord } from "../../../stacks/state/read.ts";
 import { type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
 
@@ -94,25 +89,5 @@ describe("a plan with the same lines as the previous plan", function () {
     const { outputs } = await run({ preset: "none" });
     const again = await run(absent, { ...outputs, topicPlan: [line] }, {}, true);
     assert.deepEqual(again.outputs["topicPlan"], [line, "(an earlier deployment had the same plan)"]);
-  });
-});
-
-describe("an approved deployment", function () {
-  this.timeout(240_000);
-  const heap = (size: string): SettingsInput => ({ preset: "none", kafka: { heap: size } });
-  const file = join(tmpdir(), `kafka-previewed-${randomUUID()}`);
-  afterEach(() => {
-    Reflect.deleteProperty(process.env, PREVIEW_DIGEST_FILE_ENV);
-    rmSync(file, { force: true });
-  });
-
-  it("is refused if the state or the settings have changed since its preview", async () => {
-    const { outputs } = await run(heap("1g"));
-    const other = (await run(heap("1100m"))).outputs;
-    process.env[PREVIEW_DIGEST_FILE_ENV] = file;
-    await run(heap("1200m"), outputs, {}, true);
-    await assert.rejects(run(heap("1200m"), other), /\[changed-meanwhile\]/, "somebody else's up");
-    await assert.rejects(run(heap("1300m"), outputs), /\[changed-meanwhile\]/, "other settings");
-    assert.match(String((await run(heap("1200m"), outputs)).outputs["appliedShape"]), /^kafka\.heap = "1200m"$/m);
   });
 });

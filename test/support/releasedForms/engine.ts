@@ -1,7 +1,7 @@
 /** Replaces the Pulumi engine behind the Automation API, and records each operation with its cluster and its state. */
 import childProcess from "node:child_process";
 import { EventEmitter } from "node:events";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { mock } from "node:test";
 import {
@@ -12,16 +12,24 @@ import {
   PulumiCommand,
   StackNotFoundError,
 } from "@pulumi/pulumi/automation/index.js";
+import { parse } from "yaml";
+import { shortDigest } from "../../../components/shared/digest.ts";
+import { stackFilePath } from "../../../deploy/engine/engine.ts";
 import { loadKubeconfig, resolveKubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
+import { PLAN_FOLDER_ENV } from "../../../stacks/plan/handover.ts";
+import type { PlatformPlan } from "../../../stacks/plan/types.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { formatAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
-import { formatLossNotices } from "../../../stacks/state/noticeText.ts";
+import { planWith } from "../settings/plans.ts";
+import { handOverPlan, rolloutStashEvent } from "./program.ts";
 
 export interface EngineScenario {
   /** What the engine plans for the brokers' StatefulSet. Defaults to `update`. */
   readonly step?: "same" | "update" | "replace";
-  /** The records that the program warns it will delete. */
-  readonly lostData?: readonly string[];
+  /** Returns the plans that the program hands over in a run. Defaults to one plan without changes. */
+  readonly plans?: (run: EngineRun) => readonly PlatformPlan[];
+  /** Is called when an operation begins, before the program runs. */
+  readonly onRun?: (run: EngineRun) => void;
   readonly failure?: "missing" | "noStack" | "locked" | "resource";
   /** Makes `up` run the reconcile Job, which fails if the provider's `error` is given. */
   readonly reconcileJob?: { readonly error?: string };
@@ -31,6 +39,23 @@ export interface EngineScenario {
   readonly storedResources?: readonly object[];
   /** Is called when a preview has made its plan. */
   readonly afterPreview?: () => void;
+}
+
+/** One run of the Pulumi CLI. */
+export interface EngineRun {
+  readonly verb: string;
+  /** The flags about a refresh, whether they come from the Automation API or from the library. */
+  readonly refreshFlags: readonly string[];
+  readonly env: NodeJS.ProcessEnv;
+  readonly emit: (event: object) => void;
+}
+
+/** The library runs each operation on a view of the stack, which adds variables and flags. */
+interface StackView {
+  readonly workspace: {
+    readonly envVars: NodeJS.ProcessEnv;
+    readonly pulumiCommand: { readonly run: (args: string[]) => string[] };
+  };
 }
 
 interface OperationOptions {
@@ -85,27 +110,49 @@ function runReconcileJob(emit: (event: object) => void, error: string | undefine
   throw new Error("error: update failed");
 }
 
-function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScenario, record: (effect: string) => void) {
+/** Like the real program, it reads the stack file in each run, so that a deployment notices an edit since its preview. */
+function runProgram(name: string, stackFile: string, run: EngineRun, plans: readonly PlatformPlan[]): void {
+  const content: unknown = existsSync(stackFile) ? parse(readFileSync(stackFile, "utf8")) : null;
+  for (const plan of plans) {
+    const basis = { ...plan.basis, settings: shortDigest([plan.basis.settings, content]) };
+    handOverPlan({ ...plan, basis }, run.env[PLAN_FOLDER_ENV], run.emit);
+    run.emit(rolloutStashEvent(name, plan.name));
+  }
+}
+
+function createStack(
+  name: string,
+  { envVars = {}, workDir = "." }: LocalWorkspaceOptions,
+  scenario: EngineScenario,
+  record: (effect: string) => void,
+) {
+  const env = { ...process.env, ...envVars };
   const { step: op = "update", failure, storedContext, afterPreview } = scenario;
   const type = "kubernetes:apps/v1:StatefulSet";
   const metadata = { op, type, urn: `urn:pulumi:${name}::kafka-platform::${type}::kafka`, provider: "" };
-  const operation =
-    (verb: string) =>
-    async (options: OperationOptions = {}) => {
+  const operation = (verb: string) =>
+    async function (this: StackView, options: OperationOptions = {}) {
       const { onEvent, configFile, refresh, expectNoChanges, parallel } = options;
       // This value is in no stack file, so it shows that `--set` has reached the engine.
       const [, heap] = /heap"?: "?(300m)/.exec(configFile ? readFileSync(configFile, "utf8") : "") ?? [];
       const flags = Object.entries({ refresh, expectNoChanges, parallel, heap }).filter(([, value]) => value);
       // Only `preview` and `up` run the program. The other operations configure the provider from the state.
-      const stored = ["preview", "up"].includes(verb) ? undefined : storedContext;
+      const runsProgram = ["preview", "up"].includes(verb);
+      const stored = runsProgram ? undefined : storedContext;
       record(
         `${describeTarget(env, configFile, stored)}: ${[verb, name, ...flags.map((flag) => flag.join("="))].join(" ")}`,
       );
       if (failure === "locked") throw sdkError(ConcurrentUpdateError);
       const emit = (event: object): void => onEvent?.(event as EngineEvent);
+      const [, ...refreshFlags] = this.workspace.pulumiCommand.run([
+        verb === "previewDestroy" ? "destroy" : verb,
+        ...(refresh ? ["--refresh"] : []),
+      ]);
+      const run: EngineRun = { verb, refreshFlags, env: { ...process.env, ...this.workspace.envVars }, emit };
+      scenario.onRun?.(run);
+      if (runsProgram)
+        runProgram(name, configFile ?? stackFilePath(name, { workDir }), run, scenario.plans?.(run) ?? [planWith()]);
       emit({ resourcePreEvent: { metadata } });
-      for (const message of formatLossNotices({ lostData: scenario.lostData ?? [] }))
-        emit({ diagnosticEvent: { severity: "warning", message } });
       if (expectNoChanges && op !== "same")
         throw new Error("error: no changes were expected but changes were proposed");
       if (failure === "resource" && verb === "up") {
@@ -118,7 +165,12 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
       return await Promise.resolve({});
     };
   return {
-    workspace: { pulumiVersion: "3.230.0", whoAmI: () => Promise.resolve({ url: "s3://state" }) },
+    workspace: {
+      pulumiVersion: "3.230.0",
+      envVars,
+      pulumiCommand: { run: (args: string[]) => args },
+      whoAmI: () => Promise.resolve({ url: "s3://state" }),
+    },
     ...Object.fromEntries(
       ["preview", "up", "refresh", "previewDestroy", "destroy"].map((verb) => [verb, operation(verb)]),
     ),
@@ -149,10 +201,10 @@ function createExitedChild(): EventEmitter {
 
 /** @returns a function that restores the engine */
 export function replaceEngine(scenario: EngineScenario, record: (effect: string) => void): () => void {
-  const selectStack = ({ stackName }: { stackName: string }, { envVars }: LocalWorkspaceOptions): Promise<object> => {
+  const selectStack = ({ stackName }: { stackName: string }, options: LocalWorkspaceOptions): Promise<object> => {
     if (scenario.failure === "missing") return Promise.reject(new Error("spawn pulumi ENOENT"));
     if (scenario.failure === "noStack") return Promise.reject(sdkError(StackNotFoundError));
-    return Promise.resolve(createStack(stackName, { ...process.env, ...envVars }, scenario, record));
+    return Promise.resolve(createStack(stackName, options, scenario, record));
   };
   const { spawn } = childProcess;
   // The program's process needs seconds to load, and no engine would connect to it.

@@ -99,8 +99,7 @@ describe("a folder of source, of unit or component tests, or of test helpers", (
 });
 
 describe("only one file", () => {
-  // bench/ is exempt, because the benchmark includes a plain Pulumi program for comparison.
-  const having = (text: RegExp) => FILES.filter((file) => !file.startsWith("bench/") && text.test(textOf(file))).sort();
+  const having = (text: RegExp) => FILES.filter((file) => text.test(textOf(file))).sort();
 
   it("creates Kubernetes resources in Pulumi, and only one creates the provider", () => {
     assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.(?!Provider\b)/), ["components/shared/register.ts"]);

@@ -12,16 +12,12 @@ import { createPlanRecorder } from "../../../deploy/plan/fingerprint.ts";
 import { formatDeployPlan } from "../../../deploy/plan/planText.ts";
 import { componentSpecsForSettings } from "../../../stacks/contents.ts";
 import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
-import { findDataAndAccessLosses } from "../../../stacks/state/notices.ts";
-import { formatLossNotices } from "../../../stacks/state/noticeText.ts";
-import { formatRestartPlan, planPodChanges } from "../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
-import { formatTopicPlan } from "../../../stacks/state/topicPlan.ts";
-import { formatUserPlan } from "../../../stacks/state/userPlan.ts";
 import { settingsOfPage } from "../../support/clouds/cloudStack.ts";
 import { projectPath } from "../../support/paths.ts";
 import { runCommandInProcess } from "../../support/processes/inProcessCommand.ts";
 import { loadTestSettings } from "../../support/settings/load.ts";
+import { planAfter, previewOf } from "../../support/settings/plans.ts";
 
 const STACK = "billing";
 /** The edit of README's stack file whose preview README shows. */
@@ -49,22 +45,10 @@ function formatPlan(previous: Settings, next: Settings): string {
   };
   const [collector, recorder] = [createEngineEventCollector((text) => text), createPlanRecorder()];
   for (const { onEvent } of [collector, recorder]) onEvent({ resourcePreEvent: { metadata } } as EngineEvent);
-  return formatDeployPlan({
-    ...collector.collected(),
-    ...recorder.settingsOverview(),
-    settingsPlan: recorder.settingsPlan(),
-    restartPlan: formatRestartPlan(planPodChanges(applied, next)),
-    topicPlan: formatTopicPlan(previous, next),
-    userPlan: formatUserPlan(previous, next),
-    warnings: formatLossNotices(findDataAndAccessLosses({ applied }, next)).map((text) => ({
-      severity: "warning",
-      text,
-    })),
-    stack: STACK,
-    operation: "preview",
-    isUpToDate: false,
-    seconds: 1,
-  });
+  const { steps } = collector.collected();
+  return formatDeployPlan(
+    previewOf(planAfter({ applied }, next), { stack: STACK, steps, ...recorder.settingsOverview() }),
+  );
 }
 
 const workloadsOf = (settings: Settings) =>

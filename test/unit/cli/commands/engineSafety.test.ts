@@ -106,7 +106,8 @@ describe("the commands that run the engine", () => {
       const file = projectPath("Pulumi.shop.yaml");
       writeFileSync(file, readFileSync(file, "utf8").replace("partitions: 6", "partitions: 12"));
     };
-    const { status, effects } = await workstation.run("up shop", { answer: "y", afterPreview });
-    assert.deepEqual([status, effects], [11, ["current, login state: preview shop"]]);
+    const { status, stderr } = await workstation.run("up shop", { answer: "y", afterPreview });
+    assert.equal(status, 11);
+    assert.match(stderr, /differs from the approved plan: the settings .*Nothing was changed/);
   });
 });

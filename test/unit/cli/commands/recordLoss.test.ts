@@ -1,14 +1,17 @@
 import assert from "node:assert/strict";
 import { Workstation } from "../../../support/releasedForms/workstation.ts";
+import { planOfChange } from "../../../support/settings/plans.ts";
 
 describe("a command that would delete records", () => {
-  const lostData = ["topic orders: deleted"];
+  const plans = () => [
+    planOfChange({ topics: { items: { orders: {} } } }, { topics: { items: { orders: { state: "absent" } } } }),
+  ];
   let workstation: Workstation;
   let fingerprint: string;
   before(async () => {
     workstation = new Workstation();
     await workstation.open();
-    const { stdout } = await workstation.run("preview shop --json", { lostData });
+    const { stdout } = await workstation.run("preview shop --json", { plans });
     ({ fingerprint } = JSON.parse(stdout) as { fingerprint: string });
   });
   after(() => {
@@ -36,7 +39,7 @@ describe("a command that would delete records", () => {
   for (const [line, exitCode, answer] of cases) {
     const outcome = exitCode === 0 ? "deletes them" : `changes nothing and exits with ${exitCode}`;
     it(`${line} ${outcome}, given ${answer === undefined ? "no terminal" : `the answer ${answer}`}`, async () => {
-      const given = answer === undefined ? { lostData } : { lostData, answer };
+      const given = answer === undefined ? { plans } : { plans, answer };
       const { status, stderr, effects } = await workstation.run(line.replace("PLAN", fingerprint), given);
       const hasChanged = effects.some((effect) => /: (?:up|destroy) shop/.test(effect));
       assert.deepEqual({ status, hasChanged }, { status: exitCode, hasChanged: exitCode === 0 }, stderr);

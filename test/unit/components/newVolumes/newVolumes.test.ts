@@ -11,11 +11,15 @@ import { createInClusterApiClient } from "../../../../components/shared/runtime/
 import { LeaseHeldError, NO_LEASE } from "../../../../components/shared/runtime/lease.ts";
 import { volumeClaimTemplates } from "../../../../components/shared/statefulSets.ts";
 import { volumeReplacementRbacRules } from "../../../../deploy/cluster/newVolumes.ts";
+import { createPlanFingerprint } from "../../../../deploy/plan/fingerprint.ts";
 import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/steps/volumes.ts";
+import type { ChangedSetting } from "../../../../stacks/plan/types.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { startTlsApi, type TlsApiRequest } from "../../../support/fakes/tlsApiServer.ts";
 import { NEW_VOLUMES_INPUT, VolumeReplacementCluster } from "../../../support/fakes/volumeReplacement.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
+import { planAfter, previewOf } from "../../../support/settings/plans.ts";
 
 const DONE = { outcome: "done" };
 const reasonsOf = (report: VolumeReplacementReport) =>
@@ -206,7 +210,7 @@ describe("`next volumes`", () => {
     const setOf = ({ kafka }: typeof settings) => ({
       spec: { volumeClaimTemplates: volumeClaimTemplates(kafka.storage, {}) },
     });
-    const state = { applied: settingsOf(OLD), failsAt: "", isRunning: false, otherChanges: [] as string[] };
+    const state = { applied: settingsOf(OLD), failsAt: "", isRunning: false, otherChanges: [] as ChangedSetting[] };
     let set: object | undefined = setOf(state.applied);
     const steps: string[] = [];
     const pause = { isOn: false, covered: [] as string[] };
@@ -230,8 +234,17 @@ describe("`next volumes`", () => {
         end: () => Promise.resolve(void Object.assign(pause, { isOn: false })),
       },
       preview: () => {
-        const ofStorage = state.applied === settings ? [] : ["kafka.storage.data: …"];
-        return Promise.resolve({ settingsPlan: ["allowUnsafe: …", ...ofStorage, ...state.otherChanges] });
+        const plan = planAfter({ applied: flattenAppliedSettings(state.applied) }, settings);
+        const override = { path: "allowUnsafe", before: "[]", after: '[{"rule":"volume-shrunk"}]' };
+        const changed = [override, ...plan.settings, ...state.otherChanges];
+        const fingerprint = createPlanFingerprint({
+          target: "",
+          versions: "",
+          settings: changed,
+          state: "",
+          steps: "",
+        });
+        return Promise.resolve(previewOf({ ...plan, settings: changed }, { fingerprint }));
       },
       up: async () => {
         await step("up");
@@ -350,7 +363,7 @@ describe("`next volumes`", () => {
     const { applied } = recovered.state;
     const emptyVoters = ["kafka-0", "kafka-1", "kafka-2"];
     recovered.state.applied = { ...applied, coordination: { ...applied.coordination, emptyVoters } };
-    pending.state.otherChanges = ['controllers.storage.data: "10Gi" → "5Gi"'];
+    pending.state.otherChanges = [{ path: "controllers.storage.data", before: '"10Gi"', after: '"5Gi"' }];
     change(behind.brokers, 0, { lags: true });
     const cases = [
       [stack(combined(1, "dynamic")), /only one broker/],

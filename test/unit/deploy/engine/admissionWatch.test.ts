@@ -171,6 +171,8 @@ describe("the watcher of rejected pods", () => {
     const error = classifyEngineFailure(new Error("update canceled"), {
       stack: "dev",
       collected: collector.collected(),
+      plans: [],
+      refusals: [],
       expectNoChanges: false,
       cancelled: false,
       backend: undefined,

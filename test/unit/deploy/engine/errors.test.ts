@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { exitCodeForError } from "../../../../cli/commands/failure.ts";
+import type { SettingsProblem } from "../../../../components/shared/settings/problem.ts";
 import {
   classifyEngineFailure,
   type EngineFailureContext,
-  parseBlockingRuleViolations,
   stripStackTrace,
 } from "../../../../deploy/engine/classify.ts";
 import type { EngineEventSummary } from "../../../../deploy/engine/collect.ts";
@@ -21,6 +21,7 @@ import {
 import { stripColours } from "../../../../deploy/engine/redact.ts";
 import { findRemediesForError } from "../../../../deploy/engine/remedies.ts";
 import type { Message, Step } from "../../../../deploy/engine/results.ts";
+import { planWith } from "../../../support/settings/plans.ts";
 
 const STEP: Step = {
   op: "create",
@@ -42,15 +43,13 @@ function context(
     steps: [STEP],
     messages,
     failed,
-    restartPlan: [],
-    topicPlan: [],
-    userPlan: [],
-    volumePlan: [],
     changesOutputs: true,
   };
   return {
     stack: "dev",
     collected,
+    plans: [],
+    refusals: [],
     expectNoChanges: false,
     cancelled: false,
     backend: undefined,
@@ -61,43 +60,35 @@ function context(
 }
 
 const error = (text: string, urn?: string): Message => ({ severity: "error", text, ...(urn ? { urn } : {}) });
-const REFUSAL = `2 problems in the settings
-[quorum-odd] controllers.replicas: found 2, expected an odd number — set 3
-  [heap-memory] kafka.heap: found 8g, expected less than 6Gi — lower kafka.heap or raise the limit
-also worth a look
-[disk-too-small] kafka.storage.data: found 10Gi, expected at least 12Gi — raise it`;
 
 describe("deploy: the classification of engine failures", () => {
-  it("parses every violated rule from the program's error message", () => {
-    const refused = classifyEngineFailure(
-      new Error("code: 255\n stdout: \n stderr: boom\n err?: x"),
-      context({}, [error(REFUSAL)]),
-    );
-    assert.ok(refused instanceof RefusedByRuleError);
-    assert.deepEqual(refused.problems, [
+  it("reports every violated rule that the program has handed over", () => {
+    const problems = [
       {
         rule: "quorum-odd",
         path: "controllers.replicas",
         found: "2",
         expected: "an odd number",
         remedy: "set 3",
+        message: "The number is even.",
       },
       {
         rule: "heap-memory",
         path: "kafka.heap",
         found: "8g",
         expected: "less than 6Gi",
-        remedy: "lower kafka.heap or raise the limit",
+        remedy: "lower kafka.heap",
+        message: "The heap is too large.",
       },
-    ]);
-    assert.equal(exitCodeForError(refused), 3);
-  });
-
-  it("does not mistake other text in brackets for a rule id", () => {
-    assert.deepEqual(
-      parseBlockingRuleViolations("[error] kafka: found nothing to do\n[DEP0180] x: found 1, expected 2 — 3"),
-      [],
+    ];
+    const refusals = problems.map((problem): SettingsProblem => ({ ...problem, severity: "error" }));
+    const refused = classifyEngineFailure(
+      new Error("code: 255\n stdout: \n stderr: boom\n err?: x"),
+      context({ refusals }),
     );
+    assert.ok(refused instanceof RefusedByRuleError);
+    assert.deepEqual(refused.problems, problems);
+    assert.equal(exitCodeForError(refused), 3);
   });
 
   it("reports a failed resource with that resource's error, not with the engine's summary", () => {
@@ -263,6 +254,17 @@ describe("deploy: the classification of engine failures", () => {
     const said = new Error("error: no changes were expected for preview but changes were proposed");
     assert.ok(classifyEngineFailure(said, context({ expectNoChanges: true })) instanceof UnexpectedChangesError);
     assert.ok(classifyEngineFailure(said, context()) instanceof EngineError);
+  });
+
+  it("lists the plan's manual changes with the drift", () => {
+    const description = "Somebody has changed spec.type of Service kafka.";
+    const change = { kind: "Service", name: "kafka", title: "Service kafka", path: "spec.type", description };
+    const plans = [planWith({ manualChanges: [{ ...change, effect: "overwrites", keepsPods: false }] })];
+    const drift = classifyEngineFailure(
+      new Error("no changes were expected"),
+      context({ expectNoChanges: true, plans }),
+    );
+    assert.ok(drift.message.includes(description), drift.message);
   });
 
   it("removes Pulumi's label from the message, because the caller adds its own", () => {

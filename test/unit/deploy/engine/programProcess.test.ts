@@ -68,10 +68,16 @@ describe("deploy: the program's process", function () {
       const stopSpare = startSpareProgramProcess();
       const program = startProgramProcess({ env: { KUBECONFIG: "chosen-later" }, now: true });
       stopSpare();
-      assert.ok(await program?.address);
+      assert.ok(await program?.prepareRun?.({ OF_THIS_RUN: "first" }));
       assert.equal(children.length, 1);
       const [env] = (await once(children[0] as ChildProcess, "message")) as [NodeJS.ProcessEnv];
-      assert.deepEqual([env["KUBECONFIG"], env["KAFKA_PLATFORM_NOW"]], ["chosen-later", "true"]);
+      assert.deepEqual(
+        [env["KUBECONFIG"], env["KAFKA_PLATFORM_NOW"], env["OF_THIS_RUN"]],
+        ["chosen-later", "true", "first"],
+      );
+      await program?.prepareRun?.({ OF_THIS_RUN: "second" });
+      const [next] = (await once(children[0] as ChildProcess, "message")) as [NodeJS.ProcessEnv];
+      assert.equal(next["OF_THIS_RUN"], "second");
     });
 
     it("is replaced if a variable differs that Node.js reads at its start", () => {

@@ -56,17 +56,4 @@ describe("the packages that a process loads", function () {
       [],
     );
   });
-
-  it("include the SDK's large dependencies in the command line only after a function has been serialized", () => {
-    const large = (code: string) =>
-      packagesOf(listLoadedFiles(script(code), PROJECT_ROOT)).filter((name) =>
-        ["@npmcli/arborist", "got", "typescript"].includes(name),
-      );
-    const command = 'await import("./deploy/command.mjs"); const { runtime } = await import("@pulumi/pulumi");';
-    assert.deepEqual(large(command), []);
-    const serialize = `${command}
-      const { text } = await runtime.serializeFunction(() => 6 * 7);
-      process.exit(text.includes("6 * 7") ? 0 : 1);`;
-    assert.deepEqual(large(serialize), ["typescript"]);
-  });
 });

@@ -5,6 +5,7 @@ import { redactEngineOutput, stripColours } from "../../../../deploy/engine/reda
 import type { DeployEvent, Step } from "../../../../deploy/engine/results.ts";
 import { destroyedData, losesData } from "../../../../deploy/plan/dataLoss.ts";
 import { formatChangeCounts, formatDeployPlan, formatStackOutputs } from "../../../../deploy/plan/progress.ts";
+import { planOfChange, previewOf } from "../../../support/settings/plans.ts";
 
 const step = (op: Step["op"], type: string, name = "kafka"): Step => ({
   op,
@@ -190,38 +191,21 @@ describe("deploy: the summary of a preview or deployment", () => {
     assert.equal(formatChangeCounts({ delete: 2, discard: 1 }, false), "2 deleted");
   });
 
-  it("shows the planned changes to pods, topics, users and volumes from the preview's outputs", () => {
-    const plan = ["brokers: kafka-0 restarts, with downtime, because of", '  kafka.heap: "1g" → "2g"'];
-    const { onEvent, collected } = createEngineEventCollector(stripColours);
-    const stack = { op: "same", urn: "urn:pulumi:dev::p::pulumi:pulumi:Stack::p-dev", type: "pulumi:pulumi:Stack" };
-    const topics = ["user.events: 12 → 24 partitions"];
-    const users = ["partner: locked"];
-    const volumes = ["existing claims: data-kafka-0; they are reused with all their records"];
-    const shown = { restartPlan: plan, topicPlan: topics, userPlan: users, volumePlan: volumes };
-    for (const outputs of [{}, { ...shown, other: "hunter2" }, {}]) {
-      const body: object = { resOutputsEvent: { metadata: { ...stack, new: { inputs: {}, outputs } } } };
-      onEvent({ sequence: 1, timestamp: 0, ...body });
-    }
-    const { restartPlan, topicPlan, userPlan, volumePlan, changes, steps } = collected();
-    assert.deepEqual(restartPlan, plan);
-    const text = formatDeployPlan({
-      stack: "dev",
-      operation: "preview",
-      changes,
-      steps,
-      warnings: [],
-      restartPlan,
-      topicPlan,
-      userPlan,
-      volumePlan,
-      isUpToDate: false,
-      seconds: 3,
+  it("shows the planned changes to pods, topics, users and volumes", () => {
+    const stack = (heap: string, partitions: number, items: Record<string, object>) => ({
+      security: { mode: "scram" as const },
+      kafka: { heap },
+      topics: { items: { "user.events": { partitions } } },
+      users: { items },
     });
+    const volumes = ["existing claims: data-kafka-0; they are reused with all their records"];
+    const text = formatDeployPlan(
+      previewOf(planOfChange(stack("1g", 12, {}), stack("900m", 24, { partner: {} }), { volumes })),
+    );
     assert.match(text, /^Volumes:\n {2}existing claims: data-kafka-0; they are reused/m);
-    assert.match(text, /^Topics:\n {2}user\.events: 12 → 24 partitions$/m);
-    assert.match(text, /^Users:\n {2}partner: locked$/m);
-    assert.match(text, /^Pods:\n {2}brokers: kafka-0 restart.*\n {4}kafka\.heap: "1g" → "2g"$/m);
-    assert.doesNotMatch(text, /hunter2/);
+    assert.match(text, /^Topics:\n {2}user\.events: 12 → 24 partitions, so /m);
+    assert.match(text, /^Users:\n {2}partner: new$/m);
+    assert.match(text, /^Pods:\n.*\n {2}brokers: kafka-0 to kafka-2 restart.*\n {4}kafka\.heap: "1g" → "900m"$/m);
   });
 
   it("treats the stack's outputs as unchanged only if the last event has the same old and new outputs", () => {

@@ -56,7 +56,4 @@ describe("deploy: the fingerprint of a plan", () => {
     );
     assert.equal(diffFingerprints("yes", plan).length, 5);
   });
-  it("is recorded together with the list of changed settings", () => {
-    assert.deepEqual(planned(applied('"2g"')).settingsPlan(), ['kafka.heap: "1g" → "2g"']);
-  });
 });

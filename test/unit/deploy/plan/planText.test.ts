@@ -10,14 +10,11 @@ import { createPlanRecorder } from "../../../../deploy/plan/fingerprint.ts";
 import { reviewMarkdown } from "../../../../deploy/plan/markdown.ts";
 import { planParts } from "../../../../deploy/plan/planParts.ts";
 import { formatDeployPlan } from "../../../../deploy/plan/planText.ts";
+import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
-import { formatLossNotices } from "../../../../stacks/state/noticeText.ts";
-import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";
-import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
-import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
 import { stackWithListeners, withApps, withOffice } from "../../../support/settings/additionalListeners.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
+import { planOfChange, planWith, previewOf } from "../../../support/settings/plans.ts";
 
 interface Change {
   /** The Pulumi resource name, which differs from the object's name. */
@@ -45,21 +42,15 @@ function object(op: string, label: string, change: Change = {}): object {
   };
 }
 
-function planOf(steps: readonly object[], more: Partial<OperationResult> = {}): OperationResult {
+function planOf(
+  steps: readonly object[],
+  more: Partial<OperationResult> = {},
+  plan: PlatformPlan = planWith(),
+): OperationResult {
   const [collector, recorder] = [createEngineEventCollector((text) => text), createPlanRecorder()];
   for (const metadata of steps)
     for (const { onEvent } of [collector, recorder]) onEvent({ resourcePreEvent: { metadata } } as EngineEvent);
-  return {
-    ...collector.collected(),
-    ...recorder.settingsOverview(),
-    settingsPlan: recorder.settingsPlan(),
-    stack: "shop",
-    operation: "preview",
-    warnings: [],
-    isUpToDate: false,
-    seconds: 1,
-    ...more,
-  };
+  return previewOf(plan, { steps: collector.collected().steps, ...recorder.settingsOverview(), ...more });
 }
 
 function applied(before: SettingsInput | undefined, after: SettingsInput): object {
@@ -73,16 +64,9 @@ function applied(before: SettingsInput | undefined, after: SettingsInput): objec
 
 const asWarnings = (texts: readonly string[]) => texts.map((text) => ({ severity: "warning" as const, text }));
 
-/** Returns the plan for a change of settings, with the lines that the program reports for it. */
+/** Returns the plan for a change of settings, as the program hands it over. */
 function planOfSettings(before: SettingsInput, after: SettingsInput, ...steps: readonly object[]): OperationResult {
-  const [previous, next] = [loadTestSettings(before).settings, loadTestSettings(after).settings];
-  const values = flattenAppliedSettings(previous);
-  return planOf([applied(before, after), ...steps], {
-    restartPlan: formatRestartPlan(planPodChanges(values, next)),
-    topicPlan: formatTopicPlan(previous, next),
-    userPlan: formatUserPlan(previous, next),
-    warnings: asWarnings(formatLossNotices(findDataAndAccessLosses({ applied: values }, next))),
-  });
+  return planOf([applied(before, after), ...steps], {}, planOfChange(before, after));
 }
 
 const linesOf = (plan: OperationResult, title: string): string[] =>
@@ -182,6 +166,13 @@ Warnings:
     assert.deepEqual(formatDeployPlan(fullPlan(), { colors }).match(/<\w+>\w+/g), ["<red>old", "<y>brokers", "<y>The"]);
   });
 
+  it("colours a later restart like a restart", () => {
+    const later = ["after about 3d: the CronJob kafka-renewals restarts the pods of kafka, one at a time"];
+    const plan = previewOf(planWith({ restarts: { nodeSets: [], ksqldb: [], later } }));
+    const colors = { ...NO_COLORS, warning: (text: string) => `<y>${text}` };
+    assert.match(formatDeployPlan(plan, { colors }), /<y>after about 3d/);
+  });
+
   it("lists every deleted object, however many there are", () => {
     const names = Array.from({ length: 3000 }, (_, index) => `a-secret-with-a-long-name-${index}`);
     const plan = planOf(names.map((name) => object("delete", `Secret ${name}`)));
@@ -275,7 +266,9 @@ describe("the other settings in a plan", () => {
 
   it("list the rules that are added to and removed from allowUnsafe", () => {
     const allowing = (...rules: string[]): string => JSON.stringify(rules.map((rule) => ({ reason: "tried", rule })));
-    const plan = planOf([], { settingsPlan: [`allowUnsafe: ${allowing("a", "b")} → ${allowing("b", "c")}`] });
+    const plan = previewOf(
+      planWith({ settings: [{ path: "allowUnsafe", before: allowing("a", "b"), after: allowing("b", "c") }] }),
+    );
     assert.deepEqual(linesOf(plan, "Other settings"), ["allowUnsafe: allows c; no longer allows a"]);
   });
 
@@ -295,7 +288,8 @@ describe("the other settings in a plan", () => {
   });
 
   it("are cut after 15 lines, unless the plan is verbose", () => {
-    const plan = planOf([], { settingsPlan: Array.from({ length: 20 }, (_, index) => `labels.l${index}: 1 → 2`) });
+    const changed = Array.from({ length: 20 }, (_, index) => ({ path: `labels.l${index}`, before: "1", after: "2" }));
+    const plan = previewOf(planWith({ settings: changed }));
     assert.equal(linesOf(plan, "Other settings")[15], "and 5 more; --verbose lists them");
     assert.match(formatDeployPlan(plan, { verbose: true }), /labels\.l19/);
   });
@@ -327,10 +321,10 @@ describe("the pods in a plan", () => {
   });
 
   it("include a restart of brokers that the settings do not predict", () => {
-    const plan = planOf([BROKERS], {
-      restartPlan: ["controllers: kafka-controller-3 is added", "brokers: no restart"],
-    });
-    assert.deepEqual(linesOf(plan, "Pods").slice(1), [
+    const controllers = (heap: string): SettingsInput => ({ controllers: { heap } });
+    const plan = planOfSettings(controllers("300m"), controllers("256m"), BROKERS);
+    assert.ok(plan.restartPlan.includes("brokers: no restart"), plan.restartPlan.join("\n"));
+    assert.deepEqual(linesOf(plan, "Pods").slice(2), [
       "StatefulSet kafka: 3 pods restart because of a new configuration",
     ]);
   });

@@ -1,11 +1,13 @@
 /** How a plan presents broker pools. */
 import assert from "node:assert/strict";
-import type { OperationResult, Step } from "../../../../deploy/engine/results.ts";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import type { Step } from "../../../../deploy/engine/results.ts";
 import { losesData } from "../../../../deploy/plan/dataLoss.ts";
 import { describeNewStack } from "../../../../deploy/plan/newStack.ts";
 import { formatPodChanges } from "../../../../deploy/plan/podChanges.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
+import { planAfter, previewOf } from "../../../support/settings/plans.ts";
 import { withPools } from "../../../support/settings/poolChanges.ts";
 
 const poolStep = (op: Step["op"], before: number, after: number, diff: string[] = []): Step => ({
@@ -19,8 +21,12 @@ const poolStep = (op: Step["op"], before: number, after: number, diff: string[] 
   replaceKeys: [],
 });
 
-const podLines = (restartPlan: string[], step: Step): string[] =>
-  formatPodChanges({ warnings: [], restartPlan, steps: [step] } as Partial<OperationResult> as OperationResult);
+const withBigDisks = (replicas: number): SettingsInput => withPools({ "big-disks": { firstId: 10, replicas } });
+
+function podLines(before: SettingsInput, after: SettingsInput, step: Step): string[] {
+  const plan = planAfter({ applied: flattenAppliedSettings(uncheckedSettings(before)) }, uncheckedSettings(after));
+  return formatPodChanges(previewOf(plan, { steps: [step] }));
+}
 
 describe("a plan with broker pools", () => {
   it("does not count the deletion of an empty pool as data loss, unlike that of other StatefulSets", () => {
@@ -31,13 +37,15 @@ describe("a plan with broker pools", () => {
   });
 
   it("mentions the predicted changes of a pool once", () => {
-    const added = ["pool big-disks: kafka-big-disks-0 to kafka-big-disks-1 are added"];
-    assert.deepEqual(podLines(added, poolStep("create", 0, 2)), added);
+    assert.deepEqual(
+      podLines({}, withBigDisks(2), poolStep("create", 0, 2)).filter((line) => line.includes("big-disks")),
+      ["pool big-disks: kafka-big-disks-0 to kafka-big-disks-1 are added"],
+    );
   });
 
   it('drops the "no restart" line for a pool whose pod template changes', () => {
     const step = poolStep("update", 2, 2, ["spec.template.spec.containers[0].image"]);
-    assert.deepEqual(podLines(["brokers: no restart", "pool big-disks: no restart"], step), [
+    assert.deepEqual(podLines(withBigDisks(2), { ...withBigDisks(2), controllers: { heap: "256m" } }, step).slice(2), [
       "brokers: no restart",
       "StatefulSet kafka-big-disks: 2 pods restart because of a new image",
     ]);

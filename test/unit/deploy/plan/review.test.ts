@@ -6,24 +6,18 @@ import assert from "node:assert/strict";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
+import type { SettingsInput } from "../../../../components/schema.ts";
 import * as deploy from "../../../../deploy/index.ts";
 import { formatDeployPlan } from "../../../../deploy/plan/progress.ts";
 import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
-import { formatLossNotices } from "../../../../stacks/state/noticeText.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { uncheckedSettings } from "../../../support/settings/changes.ts";
+import { planAfter, planOfChange, previewOf } from "../../../support/settings/plans.ts";
 
-const PLAN: deploy.OperationResult = {
+const PLAN = previewOf(planOfChange({ kafka: { heap: "1g" } }, { kafka: { heap: "900m" } }), {
   stack: "prod",
-  operation: "preview",
-  changes: {},
   steps: [{ op: "delete", urn: "u", type: "kubernetes:core/v1:Namespace", name: "shop", diff: [], replaceKeys: [] }],
-  restartPlan: ["kafka-0 restarts", '  kafka.heap: "2g" → "3g"'],
-  settingsPlan: ['kafka.heap: "2g" → "3g"'],
-  topicPlan: [],
-  volumePlan: [],
-  warnings: [],
-  isUpToDate: false,
-  seconds: 1,
-};
+});
 const comment = (parts: readonly deploy.PlanPart[]): string =>
   deploy.reviewMarkdown({ stack: "prod", outcome: "changes", parts, fingerprint: "1.a", losesData: true, steps: 1 });
 
@@ -32,7 +26,7 @@ describe("deploy: the comment of a pull request", () => {
     const text = comment(deploy.planParts(PLAN, [{ from: "shop/cart-0", port: 9092, count: 1, closes: true }]));
     assert.match(
       text,
-      /^### prod: changes, with data loss\n\nFingerprint: `1\.a`.*delete Namespace shop.*shop\/cart-0, port 9092.*kafka-0 restarts.*<details>/s,
+      /^### prod: changes, with data loss\n\nFingerprint: `1\.a`.*delete Namespace shop.*shop\/cart-0, port 9092.*kafka-0 to kafka-2 restart.*<details>/s,
     );
     assert.equal(text.split("kafka.heap").length, 2);
     assert.match(comment(deploy.planParts(PLAN, "unknown")), /its clients could not be listed/);
@@ -55,29 +49,52 @@ describe("deploy: the comment of a pull request", () => {
 });
 
 describe("deploy: a plan that deletes records", () => {
+  const names = (prefix: string, count: number): string[] =>
+    Array.from({ length: count }, (_, index) => `${prefix}-${String(index).padStart(4, "0")}`);
   const deleted = (count: number): string[] =>
-    Array.from({ length: count }, (_, index) => `payments-${index}: deleted, with all its records`);
+    names("payments", count).map((name) => `${name}: deleted, with all its records`);
   const REVOKED = "billing: removed, with its password, ACLs and quotas";
-  const planOf = (lostData: readonly string[]): deploy.OperationResult => ({
-    ...PLAN,
-    steps: [],
-    topicPlan: [...lostData, ...Array.from({ length: 5000 }, (_, index) => `topic-${index}: new, 6 partitions`)],
-    userPlan: [REVOKED],
-    warnings: ["[other] a warning", ...formatLossNotices({ lostData, revokedAccess: [REVOKED] })].map((text) => ({
-      severity: "warning",
-      text,
-    })),
-  });
+  function planOf(count: number): deploy.OperationResult {
+    const stack = (state: "present" | "absent"): SettingsInput => ({
+      security: { mode: "scram" },
+      topics: { items: Object.fromEntries(names("payments", count).map((name) => [name, { state, partitions: 1 }])) },
+      users: { items: { billing: { state } } },
+    });
+    const plan = planAfter(
+      { applied: flattenAppliedSettings(uncheckedSettings(stack("present"))) },
+      uncheckedSettings(stack("absent")),
+    );
+    const added = names("topic", 5000).map((name) => `${name}: new, 6 partitions`);
+    return previewOf({ ...plan, topics: [...plan.topics, ...added], downPods: ["[other] a warning"] });
+  }
 
   it("counts as data loss, unlike a plan that only revokes a user", () => {
     const expected = { losesData: true, lostData: deleted(1), revokedAccess: [REVOKED], disabledSafeguards: [] };
-    assert.deepEqual(deploy.losses(planOf(deleted(1))), expected);
-    assert.equal(deploy.losses(planOf([])).losesData, false);
+    assert.deepEqual(deploy.losses(planOf(1)), expected);
+    assert.equal(deploy.losses(planOf(0)).losesData, false);
     assert.equal(deploy.losses(PLAN).losesData, true);
   });
 
+  it("is still read from a result that release 0.6.0 has returned, which has only warnings", () => {
+    const stored = {
+      steps: [],
+      warnings: [
+        "This deployment deletes data:\n  orders: deleted, with all its records\n  audit: retention.ms 7d → 1d: older records are deleted",
+        `This deployment revokes access:\n  ${REVOKED}`,
+        "This deployment switches off safeguards:\n  backup.enabled: switched off, so no more backups are made",
+        "The disk is small.\n  [disk-too-small] kafka.storage.data",
+      ].map((text) => ({ severity: "warning" as const, text })),
+    };
+    assert.deepEqual(deploy.losses(stored), {
+      losesData: true,
+      lostData: ["orders: deleted, with all its records", "audit: retention.ms 7d → 1d: older records are deleted"],
+      revokedAccess: [REVOKED],
+      disabledSafeguards: ["backup.enabled: switched off, so no more backups are made"],
+    });
+  });
+
   it("begins with the losses in a terminal, and lists each of them once", () => {
-    const text = formatDeployPlan(planOf(deleted(1)));
+    const text = formatDeployPlan(planOf(1));
     assert.deepEqual(text.split("\n").slice(0, 5), [
       "Data that is lost:",
       `  ${deleted(1).join()}`,
@@ -90,7 +107,7 @@ describe("deploy: a plan that deletes records", () => {
 
   it("shortens the harmless parts of a comment to make room for the losses, and never the losses", () => {
     const [fitting, tooLong] = [1000, 3000].map((count) => {
-      const text = comment(deploy.planParts(planOf(deleted(count))));
+      const text = comment(deploy.planParts(planOf(count)));
       assert.ok(text.includes(["**Data that is lost**", "```text", ...deleted(count), "```"].join("\n")));
       assert.match(text, /Data that is lost.*Access that is revoked.*billing: removed.*Topics.*more lines/s);
       return text.length;
@@ -195,7 +212,8 @@ esac\n`;
     });
 
     it("make the engine start the program itself, so that the program inherits their variables", async () => {
-      const options = { ...cli(), program: { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined } };
+      const address = Promise.resolve("127.0.0.1:1");
+      const options = { ...cli(), program: { address, prepareRun: () => address, stop: () => undefined } };
       const connects = async (text: string): Promise<boolean | undefined> => {
         write(text);
         await assert.rejects(deploy.preview("prod", options), deploy.EngineError);
@@ -204,15 +222,6 @@ esac\n`;
       };
       assert.equal(await connects("config: {}\n"), true);
       assert.equal(await connects("environment: [kafka/base]\n"), false);
-    });
-  });
-
-  describe("an approved deployment", () => {
-    it("does not use the shared program process", async () => {
-      write("config: {}\n");
-      const program = { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined };
-      await assert.rejects(deploy.up("prod", { ...cli(), program, approved: "1.a" }), deploy.EngineError);
-      assert.match(readFileSync(join(dir, "calls"), "utf8"), /^preview (?!.*--client=127\.0\.0\.1:1\b)/m);
     });
   });
 });

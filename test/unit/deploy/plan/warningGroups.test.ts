@@ -1,40 +1,29 @@
 /** The warnings on an approval page and in a pull request's comment. */
 import assert from "node:assert/strict";
-import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
-import type { OperationResult, Step } from "../../../../deploy/engine/results.ts";
+import type { SettingsProblem } from "../../../../components/shared/settings/problem.ts";
+import type { Step } from "../../../../deploy/engine/results.ts";
 import { planParts } from "../../../../deploy/plan/planParts.ts";
+import { planOfChange, previewOf } from "../../../support/settings/plans.ts";
 
-const warning = (rule: string, path: string): string =>
-  formatProblemBlock({
-    rule,
-    path,
-    found: "a",
-    expected: "b",
-    remedy: "c",
-    severity: "warning",
-    message: `About ${rule}.`,
-  });
+const warning = (rule: string, path: string): SettingsProblem => ({
+  rule,
+  path,
+  found: "a",
+  expected: "b",
+  remedy: "c",
+  severity: "warning",
+  message: `About ${rule}.`,
+});
 
 function warningSections(steps: readonly Step[]): string[][] {
-  const texts = [
+  const warnings = [
     warning("backup-waits", "backup.region"),
     warning("prod-without-zones", "rackAwareness.enabled"),
     warning("topic-keeps-less", "topics.items.a.retention"),
     warning("topic-keeps-less", "topics.items.b.retention"),
   ];
-  const plan: OperationResult = {
-    stack: "prod",
-    operation: "preview",
-    changes: {},
-    steps,
-    restartPlan: [],
-    topicPlan: [],
-    volumePlan: [],
-    settingsPlan: ["rackAwareness.enabled: true → false"],
-    warnings: texts.map((text) => ({ severity: "warning", text })),
-    isUpToDate: false,
-    seconds: 1,
-  };
+  const zones = (enabled: boolean) => ({ rackAwareness: { enabled } });
+  const plan = previewOf(planOfChange(zones(true), zones(false), { warnings }), { steps });
   return planParts(plan)
     .filter(({ title }) => title.startsWith("Warnings"))
     .map(({ title, lines }) => [title, ...lines.filter((line) => !line.includes("Fix:"))]);

@@ -6,16 +6,16 @@ import { join } from "node:path";
 import { mock } from "node:test";
 import { isAboutMissingNode, reportSetupTo } from "../../../../cli/start/setupProgress.ts";
 import { SKIP_AWAIT_ANNOTATION } from "../../../../components/shared/commonObjects.ts";
-import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
 import type { Activity, Message, Step, UpResult } from "../../../../deploy/engine/results.ts";
 import { toStep } from "../../../../deploy/engine/steps.ts";
 import { openStepDurationCache } from "../../../../deploy/engine/stepTimes.ts";
 import { formatDeployClosing, formatDestroyClosing } from "../../../../deploy/progress/closing.ts";
 import { type ProgressOptions, startProgressDisplay } from "../../../../deploy/progress/liveProgress.ts";
 import { clusterStartupSteps } from "../../../../local/cluster/up.ts";
-import { manualChangeWarning } from "../../../../stacks/state/manualEdits/warnings.ts";
+import type { ManualChange } from "../../../../stacks/state/manualEdits/types.ts";
 import { providerJobError } from "../../../support/engine/providerErrors.ts";
 import { renderTerminal } from "../../../support/processes/terminalScreen.ts";
+import { planWith } from "../../../support/settings/plans.ts";
 
 function stepOf(component: string, kind: string, name: string, objectName: string, op: Step["op"] = "create"): Step {
   const type = `kubernetes:group/v1:${kind}`;
@@ -360,13 +360,24 @@ describe("the last lines of an operation", () => {
   });
 
   it("give the command for pods that keep an undone manual change", () => {
-    const conflict = { path: "spec.template.spec.tolerations", found: [], wanted: undefined };
-    const closing = (outcome: "deferred" | "restarted", steps: Step[]): string => {
-      const text = formatProblemBlock(manualChangeWarning("StatefulSet kafka", conflict, outcome));
-      return formatDeployClosing(result({ steps, warnings: [{ severity: "warning", text }] }), undefined, "--local");
+    const closing = (keepsPods: boolean, steps: Step[]): string => {
+      const change: ManualChange = {
+        kind: "StatefulSet",
+        name: "kafka",
+        title: "StatefulSet kafka",
+        path: "spec.template.spec.tolerations",
+        effect: "removes",
+        description: "",
+        keepsPods,
+      };
+      return formatDeployClosing(
+        result({ steps, platformPlans: [planWith({ manualChanges: [change] })] }),
+        undefined,
+        "--local",
+      );
     };
-    assert.match(closing("deferred", [NODES]), /StatefulSet kafka .* outdated.* restart shop --outdated --local\nDone/);
-    for (const text of [closing("deferred", []), closing("restarted", [NODES])]) assert.match(text, /^Done/);
+    assert.match(closing(true, [NODES]), /StatefulSet kafka .* outdated.* restart shop --outdated --local\nDone/);
+    for (const text of [closing(true, []), closing(false, [NODES])]) assert.match(text, /^Done/);
   });
 
   it("give the addresses of each additional listener", () => {

@@ -18,7 +18,8 @@ const orders = (topic: object, more: SettingsInput = {}): SettingsInput => ({
 });
 const unattended = (...allowDataLoss: string[]) => ({ unattended: true, deletionProtection: true, allowDataLoss });
 const plan = (last: PreviousUpdate, next: SettingsInput, ...corrections: string[]) =>
-  planLosses(last, settings(next), false, { corrections, topicIds: [] });
+  planLosses(last, settings(next), false, { corrections });
+const lost = (...args: Parameters<typeof plan>) => plan(...args).losses.map(({ line }) => line);
 const rules = (...args: Parameters<typeof plan>) => plan(...args).problems.map(({ rule }) => rule);
 const lowered = (from: string) => `orders: retention.ms ${from} → 1d: older records are deleted`;
 const [WEEK, DAY, ABSENT] = [{ retention: "7d" }, { retention: "1d" }, { state: "absent" }];
@@ -44,10 +45,10 @@ describe("the approvals of a plan", () => {
   };
   for (const [change, [before, after]] of Object.entries(changes)) {
     it(`are the lines that it lists for ${change}`, () => {
-      const { notices, approvals } = plan(deployed(before), after);
+      const { approvals } = plan(deployed(before), after);
       assert.deepEqual(
         approvals?.losses.map(({ loss }) => loss),
-        notices.lostData,
+        lost(deployed(before), after),
       );
     });
   }
@@ -93,20 +94,19 @@ describe("the approvals of a plan", () => {
     const interrupted = begun(deployed(orders({})), orders(ABSENT));
     const record = interrupted.record ?? assert.fail();
     const approvals = { id: "first", losses: [{ loss: DELETED, topicId: "old" }] };
-    const retry = (more: SettingsInput, topicIds: [string, string][]) =>
+    const retry = (more: SettingsInput, topicId?: string) =>
       planLosses({ ...interrupted, record: { ...record, approvals } }, settings(orders(ABSENT, more)), false, {
-        corrections: [],
-        topicIds,
+        confirmed: [{ line: DELETED, causedBy: "reconcile", isApproval: true, ...(topicId && { topicId }) }],
       }).approvals?.losses;
-    assert.deepEqual(retry({}, []), approvals.losses);
-    assert.deepEqual(retry(unattended(DELETED), [["orders", "new"]]), approvals.losses);
-    assert.deepEqual(retry({}, [["orders", "new"]]), [{ loss: DELETED, topicId: "new" }]);
+    assert.deepEqual(retry({}), approvals.losses);
+    assert.deepEqual(retry(unattended(DELETED), "new"), approvals.losses);
+    assert.deepEqual(retry({}, "new"), [{ loss: DELETED, topicId: "new" }]);
   });
 
   it("use Kafka's value instead of the value in the settings or in allowDataLoss", () => {
     const [last, next] = [deployed(orders(WEEK)), orders(DAY, unattended(lowered("9d")))];
-    assert.deepEqual(plan(last, next).notices.lostData, [lowered("9d")]);
-    assert.deepEqual(plan(last, next, lowered("30d")).notices.lostData, [lowered("30d")]);
+    assert.deepEqual(lost(last, next), [lowered("9d")]);
+    assert.deepEqual(lost(last, next, lowered("30d")), [lowered("30d")]);
     assert.ok(rules(last, next, lowered("30d")).includes("data-loss-unapproved"));
   });
 });
@@ -122,16 +122,19 @@ describe("a default size limit that somebody has raised by hand", () => {
   const [DEFAULT, INHERITED] = [limited(UNDECLARED_TOPICS, "unlimited"), limited("orders", "unlimited")];
 
   it("is reverted with a line for each declared topic that inherits it", () => {
-    const { notices, approvals } = plan(deployed(withLimit("1Gi")), withLimit("1Gi", { allowDataLoss: [DEFAULT] }));
-    assert.deepEqual(notices.lostData, [DEFAULT, INHERITED]);
+    const { losses, approvals } = plan(deployed(withLimit("1Gi")), withLimit("1Gi", { allowDataLoss: [DEFAULT] }));
+    assert.deepEqual(
+      losses.map(({ line }) => line),
+      [DEFAULT, INHERITED],
+    );
     assert.deepEqual(approvals?.losses, [{ loss: DEFAULT }]);
   });
 
   it("is the value in these lines if the deployment lowers the default, unless a topic has its own value", () => {
     const [last, next] = [deployed(withLimit("2Gi")), withLimit("1Gi")];
-    assert.deepEqual(plan(last, next, DEFAULT).notices.lostData, [DEFAULT, INHERITED]);
+    assert.deepEqual(lost(last, next, DEFAULT), [DEFAULT, INHERITED]);
     const own = limited("orders", "9 GiB");
-    assert.deepEqual(plan(last, next, DEFAULT, own).notices.lostData, [DEFAULT, own]);
+    assert.deepEqual(lost(last, next, DEFAULT, own), [DEFAULT, own]);
   });
 
   it("needs an entry for each of these topics in an unattended stack", () => {
@@ -162,7 +165,7 @@ describe("allowDataLoss", () => {
 
   it("warns about an entry that the settings cannot lead to, and lists no loss for it", () => {
     const [last, next] = [deployed(orders(WEEK)), orders(WEEK, unattended(DELETED, lowered("7d")))];
-    assert.deepEqual(plan(last, next).notices.lostData, []);
+    assert.deepEqual(lost(last, next), []);
     assert.deepEqual(rules(last, next), ["data-loss-approval-unused", "data-loss-approval-unused"]);
   });
 

@@ -7,7 +7,7 @@ import { SettingsError } from "../../../../components/shared/settings/problem.ts
 import { planLosses } from "../../../../stacks/approvals/plannedLosses.ts";
 import { type HeldDeployment, holdRestarts } from "../../../../stacks/maintenance/hold.ts";
 import { findPauseProblems } from "../../../../stacks/maintenance/paused.ts";
-import { KEEP_WAITING_ENV, NOW_ENV, WHILE_PAUSED_ENV } from "../../../../stacks/maintenance/switches.ts";
+import { NOW_ENV, WHILE_PAUSED_ENV } from "../../../../stacks/maintenance/switches.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
@@ -121,10 +121,10 @@ describe("a deployment outside the maintenance windows", function () {
     });
   });
 
-  it("keeps to its plan if the window opens after the preview", () =>
-    withVariable(KEEP_WAITING_ENV, async () => {
-      assert.equal((await held(running, stack(HEAP), OPEN)).settings.kafka.heap, "256m");
-    }));
+  it("keeps to its plan if the window opens after the preview", async () => {
+    const context = { now: OPEN, keepsWaiting: true, used: undefined, listLiveObjects: () => Promise.resolve([]) };
+    assert.equal((await holdRestarts(running, loadTestSettings(stack(HEAP)), context))?.settings.kafka.heap, "256m");
+  });
 
   it("holds a topic that needs a broker that waits", async () => {
     const wide = { kafka: { replicas: 4 }, topics: { items: { wide: { partitions: 1, replicationFactor: 4 } } } };

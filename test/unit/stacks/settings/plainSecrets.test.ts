@@ -1,6 +1,5 @@
 /** Tests that a plain-text secret appears in no output, whichever mapping contains it and whatever form it has. */
 import assert from "node:assert/strict";
-import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import { generateImportedStackFile } from "../../../../cli/import/stackFile.ts";
 import { readClusterFromStrimzi } from "../../../../cli/import/strimzi/index.ts";
 import type { JsonObject } from "../../../../components/shared/settings/path.ts";
@@ -8,15 +7,21 @@ import { formatProblem } from "../../../../components/shared/settings/problem.ts
 import { parseTeamRequest } from "../../../../components/teams/request/request.ts";
 import { formatReconcileAction } from "../../../../components/topics/job/format.ts";
 import { redactEngineOutput } from "../../../../deploy/engine/redact.ts";
-import { createPlanRecorder } from "../../../../deploy/plan/fingerprint.ts";
 import { redactLikelySecrets, redactSecrets } from "../../../../kafka/values/redaction.ts";
+import { formatChangedSetting } from "../../../../stacks/plan/text.ts";
 import { explainSettings, formatExplainedSettings } from "../../../../stacks/settings/explain.ts";
 import { type LoadedSettings, SettingsError, type SettingsProblem } from "../../../../stacks/settings/load.ts";
 import { findLikelySecrets } from "../../../../stacks/settings/mistakes/likelySecrets.ts";
-import { flattenAppliedSettings, formatAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import {
+  flattenAppliedSettings,
+  formatAppliedSettings,
+  formatSettingChange,
+} from "../../../../stacks/state/appliedSettings.ts";
 import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";
 import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
+import { uncheckedSettings } from "../../../support/settings/changes.ts";
 import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
+import { planAfter } from "../../../support/settings/plans.ts";
 import { cluster, inFolder, specs } from "../../cli/import/strimziFixtures.ts";
 
 const MARKER = "hunter2marker";
@@ -81,17 +86,6 @@ function attempt(input: JsonObject): LoadedSettings | readonly SettingsProblem[]
 const before = loadTestSettings({}).settings;
 const old = flattenAppliedSettings(before);
 
-/** Returns the settings changes that a preview shows, built from the engine's events. */
-function settingsPlan(previous: object, next: object): string[] {
-  const [type, name] = ["pulumi:index:Stash", "applied"];
-  const urn = `urn:pulumi:prod::kafka-platform::${type}::${name}`;
-  const state = (settings: object) => ({ urn, type, inputs: { input: { format: 2, settings } }, outputs: {} });
-  const seen = createPlanRecorder();
-  const metadata = { op: "update", urn, type, old: state(previous), new: state(next) };
-  seen.onEvent({ resourcePreEvent: { metadata } } as unknown as EngineEvent);
-  return seen.settingsPlan();
-}
-
 function shownOf({ settings, warnings, ...loaded }: LoadedSettings): string[] {
   const explanations = explainSettings({ settings, warnings, ...loaded });
   const next = flattenAppliedSettings(settings);
@@ -99,8 +93,8 @@ function shownOf({ settings, warnings, ...loaded }: LoadedSettings): string[] {
     ...problemTexts(warnings),
     formatExplainedSettings(explanations),
     JSON.stringify(explanations),
-    ...settingsPlan(old, next),
-    ...settingsPlan(next, old),
+    JSON.stringify(planAfter({ applied: old }, settings)),
+    JSON.stringify(planAfter({ applied: next }, before)),
     ...formatRestartPlan(planPodChanges(old, settings)),
     ...formatTopicPlan(before, settings),
   ];
@@ -148,7 +142,10 @@ describe("a plain-text secret", () => {
 
   it("is hidden in the plan when its value changes", () => {
     const path = "connect.connectors.c.config.password";
-    const lines = settingsPlan({ [path]: `"${MARKER}1"` }, { [path]: `"${MARKER}2"` });
+    const connectors = { c: { config: { "connector.class": "example.Sink", password: `${MARKER}2` } } };
+    const next = uncheckedSettings({ connect: { connectors } });
+    const applied = { ...flattenAppliedSettings(next), [path]: `"${MARKER}1"` };
+    const lines = planAfter({ applied }, next).settings.map(formatChangedSetting);
     assert.deepEqual(lines, [`${path}: "(not shown)" → "(not shown)"`]);
     assert.deepEqual(
       lines.map((line) => redactEngineOutput(line, {})),
@@ -159,14 +156,14 @@ describe("a plain-text secret", () => {
   it("is not confused with the name of a Secret or a topic, which the plan shows", () => {
     const said = { "backup.secret": '"bucket-login"', 'topics.items["user.token"]': '{"partitions":3}' };
     assert.deepEqual(
-      settingsPlan({}, said),
+      Object.keys(said).map((path) => formatSettingChange(path, {}, said)),
       Object.entries(said).map(([path, value]) => `${path}: none → ${value}`),
     );
   });
 
   it("is not confused with the previous name of a Secret when the plan passes through the engine", () => {
     for (const before of [{}, { "backup.secret": "null" }, { "backup.secret": '"old-login"' }]) {
-      const [line = ""] = settingsPlan(before, { "backup.secret": '"bucket-login"' });
+      const line = formatSettingChange("backup.secret", before, { "backup.secret": '"bucket-login"' });
       assert.match(line, / → "bucket-login"$/);
       assert.equal(redactEngineOutput(line, {}), line);
     }

@@ -1,11 +1,11 @@
 /** Tests that a mistake in thousands of entries is found in linear time, and is reported in a few lines. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { parseBlockingRuleViolations } from "../../../../cli/release/parseProblems.ts";
 import { matchesWholeName } from "../../../../components/mirrorMaker/filters.ts";
 import { createPatternMatcher } from "../../../../components/mirrorMaker/patternMatcher.ts";
 import { formatProblems, SettingsError } from "../../../../components/shared/settings/problem.ts";
 import { countProblems } from "../../../../components/shared/settings/similarProblems.ts";
-import { parseBlockingRuleViolations } from "../../../../deploy/engine/parseProblems.ts";
 import { createNameIndex } from "../../../../kafka/values/nameIndex.ts";
 import { suggestSimilarWords } from "../../../../kafka/values/suggestions.ts";
 import { createGlobExpander } from "../../../../kafka/values/wildcards.ts";

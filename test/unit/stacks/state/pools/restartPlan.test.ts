@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
+import { toRemovalLines } from "../../../../../stacks/plan/text.ts";
 import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../../stacks/state/interrupted.ts";
 import { planPodChangesWithHistory } from "../../../../../stacks/state/interruptedPods.ts";
-import { findDataAndAccessLosses } from "../../../../../stacks/state/notices.ts";
+import { findRemovals } from "../../../../../stacks/state/removals.ts";
 import { formatRestartPlan, planPodChanges } from "../../../../../stacks/state/restartPlan.ts";
 import { uncheckedSettings } from "../../../../support/settings/changes.ts";
 import { poolA, withPools } from "../../../../support/settings/poolChanges.ts";
@@ -61,7 +62,7 @@ describe("the restart plan of a stack with pools", () => {
   it("does not call kafka.restartTogether a lost safeguard, because the setting has no effect", () => {
     const applied = flattenAppliedSettings(uncheckedSettings(poolA(2)));
     const next = uncheckedSettings(poolA(2, {}, { restartTogether: true }));
-    assert.deepEqual(findDataAndAccessLosses({ applied }, next).disabledSafeguards, []);
+    assert.deepEqual(toRemovalLines(findRemovals({ applied }, next)).disabledSafeguards, []);
   });
 
   it("is empty if an empty pool is removed", () => {

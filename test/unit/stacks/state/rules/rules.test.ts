@@ -1,8 +1,8 @@
 /** Tests that each change rule is the only rule to reject its bad changes, and that the nearest good change passes. */
 import assert from "node:assert/strict";
+import { parseBlockingRuleViolations } from "../../../../../cli/release/parseProblems.ts";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { formatProblem, SettingsError } from "../../../../../components/shared/settings/problem.ts";
-import { parseBlockingRuleViolations } from "../../../../../deploy/engine/classify.ts";
 import { SETTINGS_RULES } from "../../../../../stacks/settings/rules/index.ts";
 import { flattenAppliedSettings, parseAppliedValues } from "../../../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
@@ -150,7 +150,7 @@ describe("overrides of change rules", () => {
 });
 
 describe("a refused change", () => {
-  it("R-PRG-17 has a message from which the deploy library parses every blocking violation", () => {
+  it("R-PRG-17 has a message from which `preview --release` parses every blocking violation", () => {
     let message = "";
     try {
       enforceChangeRules(

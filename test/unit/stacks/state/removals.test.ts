@@ -4,11 +4,12 @@
  */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { toRemovalLines } from "../../../../stacks/plan/text.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { planPodChangesWithHistory } from "../../../../stacks/state/interruptedPods.ts";
-import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
+import { findRemovals } from "../../../../stacks/state/removals.ts";
 import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
 import { TODAY } from "../../../support/settings/load.ts";
@@ -22,7 +23,7 @@ const orders = (topic: Topic, more: SettingsInput = {}): SettingsInput => ({
 });
 
 const lost = (last: PreviousUpdate, next: SettingsInput): readonly string[] =>
-  findDataAndAccessLosses(last, settings(next)).lostData;
+  toRemovalLines(findRemovals(last, settings(next))).lostData;
 
 describe("the plan's notice of lost records", () => {
   const COMPACTED = { cleanupPolicy: "compact" } as const;
@@ -141,7 +142,7 @@ describe("the plan's notice of lost records", () => {
     });
     assert.ok(before && after);
     assert.deepEqual(
-      findDataAndAccessLosses({ applied: flattenAppliedSettings(before.settings) }, after.settings).lostData,
+      toRemovalLines(findRemovals({ applied: flattenAppliedSettings(before.settings) }, after.settings)).lostData,
       ["shop.orders: retention.ms 5d → 1d: older records are deleted"],
     );
   });
@@ -165,8 +166,8 @@ describe("the plan's notice of lost records", () => {
 
   it("reports an absent topic of a new stack only if the stack adopts existing volumes", () => {
     const next = settings(orders({ state: "absent" }));
-    assert.deepEqual(findDataAndAccessLosses({}, next).lostData, []);
-    assert.deepEqual(findDataAndAccessLosses({}, next, true).lostData, [
+    assert.deepEqual(toRemovalLines(findRemovals({}, next)).lostData, []);
+    assert.deepEqual(toRemovalLines(findRemovals({}, next, true)).lostData, [
       "orders: deleted if it exists, with all its records",
     ]);
   });
@@ -189,7 +190,7 @@ describe("the plan's notice of revoked access", () => {
   const app = (user?: User): SettingsInput =>
     orders({}, { security: { mode: "scram" }, users: { items: user ? { app: user } : {} } });
   const revoked = (last: PreviousUpdate, next: SettingsInput): string => {
-    const { lostData, revokedAccess } = findDataAndAccessLosses(last, settings(next));
+    const { lostData, revokedAccess } = toRemovalLines(findRemovals(last, settings(next)));
     assert.deepEqual(lostData, []);
     return revokedAccess.join("\n");
   };
@@ -230,7 +231,7 @@ describe("the plan's notice of disabled safeguards", () => {
   it("reports the disk guard only in the deployment that disables it", () => {
     const off: SettingsInput = { kafka: { diskGuard: null } };
     const lines = (last: PreviousUpdate): string =>
-      findDataAndAccessLosses(last, settings(off)).disabledSafeguards.join();
+      toRemovalLines(findRemovals(last, settings(off))).disabledSafeguards.join();
     assert.match(lines(deployed({})), /^kafka\.diskGuard: the disk guard is switched off/);
     assert.equal(lines(deployed({}, off)), "");
   });
