@@ -42,6 +42,7 @@ import { findManualChanges } from "./state/manualChanges.ts";
 import { type LiveKubernetesObject, readStoredObjects } from "./state/manualEdits/objects.ts";
 import { listStoppedNodeSets, planPodWork } from "./state/podWork.ts";
 import {
+  listStoredPlatforms,
   type PreviousUpdate,
   type RolloutRecord,
   readAllResources,
@@ -223,10 +224,15 @@ async function runChecks(
     ...(approvals && { approvals }),
   };
 
+  const deletedPlatforms = isWholeProgram
+    ? listStoredPlatforms(state)
+        .flatMap(({ name }) => name ?? [])
+        .sort()
+    : [];
   const isPlatformFound = !ownershipWarnings.some(doubtsCluster) && live.some(({ kind }) => kind === "Service");
   const plan: PlatformPlan = {
     ...(location.name !== undefined && { name: location.name }),
-    basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings),
+    basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings, deletedPlatforms),
     ...removals,
     ...planChanges(previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
     manualChanges: manualChanges.changes,

@@ -15,8 +15,10 @@ import { type EngineOptions, requireStackFile } from "../../deploy/engine/engine
 import { StackNotFoundError } from "../../deploy/engine/errors.ts";
 import { withGracefulStop } from "../../deploy/engine/gracefulStop.ts";
 import * as operations from "../../deploy/engine/operations.ts";
+import type { OperationResult } from "../../deploy/engine/results.ts";
 import { openStepDurationCache } from "../../deploy/engine/stepTimes.ts";
 import { createCommandPause } from "../../deploy/pause/commandPause.ts";
+import { losses } from "../../deploy/plan/notices.ts";
 import { startProgressDisplay } from "../../deploy/progress/liveProgress.ts";
 import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
@@ -110,6 +112,7 @@ export async function recoverPlatform(
         state,
         say,
         backup: backupId,
+        hasRestored: done.length > 0,
         up,
       });
       backupId = result.backup;
@@ -205,6 +208,8 @@ interface RecoveryContext {
   readonly state: RecoveryState;
   readonly say: (text: string) => void;
   readonly backup: string | undefined;
+  /** Whether the cluster may already contain restored data. */
+  readonly hasRestored: boolean;
   readonly up: typeof deployWithout;
 }
 
@@ -232,10 +237,21 @@ async function runRecoveryStep(step: RecoveryStep, recovery: RecoveryContext): P
   return { backup, warnings };
 }
 
+/** The stack file may have been edited since the recovery began, and nobody confirms the plans of its deployments. */
+export function assertKeepsRestoredData(plan: OperationResult): void {
+  const { lostData } = losses(plan);
+  if (lostData.length === 0) return;
+  const advice =
+    "Undo that change in the stack file and run the same command again. Deploy the change after the recovery.";
+  throw new Error(
+    ["The next step of the recovery would delete data:", ...lostData.map((line) => `  ${line}`), advice].join("\n"),
+  );
+}
+
 /** Deploys the stack with some components disabled, using a temporary copy of the stack file. */
 async function deployWithout(
   without: readonly string[],
-  { stack, engine }: Pick<RecoveryContext, "stack" | "engine">,
+  { stack, engine, hasRestored }: Pick<RecoveryContext, "stack" | "engine" | "hasRestored">,
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "kafka-platform-recover-"));
   const progress = startProgressDisplay(process.stderr, openStepDurationCache(stack));
@@ -249,6 +265,7 @@ async function deployWithout(
       refresh: true,
       whilePaused: true,
       now: true,
+      ...(hasRestored && { checkPlan: assertKeepsRestoredData }),
     };
     await withGracefulStop((signal) => operations.up(stack, { ...options, signal, onEvent: progress.onEvent }));
   } finally {

@@ -4,6 +4,7 @@ import { colorsFor } from "../../deploy/colors.ts";
 import * as errors from "../../deploy/engine/errors.ts";
 import { formatOmittedProviderErrors } from "../../deploy/engine/reports/resourceFailure.ts";
 import { stripErrorLabel } from "../../deploy/errorText.ts";
+import { formatPlannedOutcomes } from "../../deploy/plan/outcomes/format.ts";
 import { wrapProse } from "../../deploy/progress/wrapLines.ts";
 import type { FailureBehavior } from "../parser/behavior.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
@@ -44,7 +45,13 @@ export async function describeFailure(error: unknown): Promise<string> {
 async function formatFailure(error: unknown, verbose: boolean): Promise<string> {
   if (error instanceof SettingsError) return formatProblemsFor(process.stderr, error.problems);
   if (error instanceof errors.RefusedByRuleError)
-    return `${error.message.split("\n")[0]}\n\n${formatProblemsFor(process.stderr, error.problems)}`;
+    return [
+      error.message.split("\n")[0],
+      formatProblemsFor(process.stderr, error.problems),
+      formatPlannedOutcomes(error.outcomes).join("\n"),
+    ]
+      .join("\n\n")
+      .trimEnd();
   if (error instanceof NotConfirmedError || error instanceof errors.CancelledError) return error.message;
   const text = `${colorsFor(process.stderr).danger("error:")} ${stripErrorLabel(await describeFailure(error))}`;
   if (!(error instanceof errors.ResourceFailedError)) return text;

@@ -3,6 +3,7 @@ import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { CHANGED_SINCE_PREVIEW_RULE_ID } from "../../stacks/plan/confirmed.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { diffPlanContext, type FingerprintPart, toFingerprintPart } from "../plan/fingerprint.ts";
+import { isComponentStep } from "../progress/eventText.ts";
 import { DeployError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
 import type { PreparedStack } from "./killed/cleanup.ts";
 import { hasMissingObjects } from "./previews.ts";
@@ -77,10 +78,15 @@ export async function runDeployment(
   };
   try {
     return await runOperation(stack, "up", runOptions, call, cached?.opened ?? prepared.opened);
-  } catch (error) {
-    const notApproved = plan && toNotApprovedError(error, plan);
-    if (notApproved) throw notApproved;
-    if (error instanceof DeployError && begun.length > 0 && !(error instanceof RefusedByRuleError)) {
+  } catch (cause) {
+    const error = (plan && toNotApprovedError(cause, plan)) ?? cause;
+    if (!(error instanceof DeployError)) throw error;
+    if (cause instanceof RefusedByRuleError) {
+      // A platform that uses the outputs of other resources is checked only after those have been deployed.
+      if (!started.some((step) => !isComponentStep(step))) throw error;
+      error.markAsPartlyApplied();
+    }
+    if (begun.length > 0) {
       const { findPlannedOutcomes } = await import("../plan/outcomes/find.ts");
       const progress = { started, finished, plannedSteps: plan?.steps ?? [], settings: cached?.settings };
       error.addOutcomes(await findPlannedOutcomes({ stack, plans: begun, ...progress }, options));

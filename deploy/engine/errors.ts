@@ -11,6 +11,8 @@ import type { PlannedOutcome } from "../plan/outcomes/types.ts";
 import { type FailedResource, formatResourceFailure } from "./reports/resourceFailure.ts";
 import type { OperationResult, Step } from "./results.ts";
 
+const NOTHING_CHANGED = "Nothing was changed.";
+
 function didYouMean(stackName: string, known: readonly string[]): string {
   const closest = suggestStackName(stackName, known);
   return closest === undefined ? "" : ` Did you mean "${closest}"?`;
@@ -29,6 +31,14 @@ export class DeployError extends Error {
     super(message, options);
     this.name = new.target.name;
     this.stackName = stackName;
+  }
+
+  /** Corrects the message of a refusal that came after other resources of the program had changed. */
+  markAsPartlyApplied(): void {
+    this.message = this.message.replace(
+      NOTHING_CHANGED,
+      "Other resources had already changed, and those changes are kept.",
+    );
   }
 
   /** Records the outcomes, and lists them at the end of the message. */
@@ -95,7 +105,7 @@ export class RefusedByRuleError extends DeployError {
   readonly problems: readonly RefusedProblem[];
 
   constructor(stackName: string, problems: readonly RefusedProblem[]) {
-    super(stackName, `Stack "${stackName}" was refused. Nothing was changed.\n\n${formatProblems(problems)}`);
+    super(stackName, `Stack "${stackName}" was refused. ${NOTHING_CHANGED}\n\n${formatProblems(problems)}`);
     this.problems = problems;
   }
 }
@@ -170,7 +180,7 @@ export class NotApprovedError extends DeployError {
   ) {
     super(
       stackName,
-      `The plan for stack "${stackName}" differs from the approved plan: ${describeFingerprintDiff(differs)}. Nothing was changed. ` +
+      `The plan for stack "${stackName}" differs from the approved plan: ${describeFingerprintDiff(differs)}. ${NOTHING_CHANGED} ` +
         ["Review the new plan, and have it approved.", ...added.map((effect) => `  Not in the plan: ${effect}`)].join(
           "\n",
         ),
@@ -202,7 +212,7 @@ export class PlanMissingError extends EngineError {
       stackName,
       `The program of stack "${stackName}" did not hand over a plan for each platform, so its losses are unknown. Nothing was changed. ` +
         "The program must deploy at least one platform, with the same release of kafka-platform as this command or library. " +
-        "To remove the last platform, destroy the stack, or run `pulumi up`.",
+        "If it has no platform yet during a preview, or if you are removing the last platform, use `pulumi up`.",
     );
   }
 }

@@ -9,6 +9,7 @@ import { findAffected } from "../affected/find.ts";
 import type { Affected } from "../affected/result.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import { diffFingerprints } from "../plan/fingerprint.ts";
+import { formatObjectLabel } from "../plan/objectChanges.ts";
 import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
 import type { WatchOptions } from "./clusterWatchers.ts";
 import { runDeployment } from "./deployment.ts";
@@ -17,7 +18,7 @@ import { DataLossError, NotApprovedError } from "./errors.ts";
 import { cancelKilledOperation, type PreparedStack, prepareStackForDeployment } from "./killed/cleanup.ts";
 import { runPreview, runPreviewWithKafka } from "./previews.ts";
 import { withProgramProcess } from "./programProcess.ts";
-import type { OperationResult, Outputs, UpResult } from "./results.ts";
+import type { OperationResult, Outputs, Step, UpResult } from "./results.ts";
 import { type DeployOptions, findCachedPreview, runOperation } from "./runOperation.ts";
 
 export type { DeployOptions };
@@ -118,10 +119,26 @@ async function previewAndCheck(
   return plan;
 }
 
+function assertNoNewDeletions(shown: OperationResult, current: OperationResult): void {
+  const listDeletions = ({ steps }: OperationResult): Step[] => [
+    ...steps.filter(({ op }) => op === "delete"),
+    ...losesData(steps),
+  ];
+  const listed = new Set(listDeletions(shown).map(({ urn }) => urn));
+  const added = listDeletions(current).flatMap((step) =>
+    listed.has(step.urn) ? [] : `${step.op} ${formatObjectLabel(step)}`,
+  );
+  if (added.length > 0) throw new NotApprovedError(current.stack, ["steps"], current, [...new Set(added)]);
+}
+
 async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResult> {
   // A plan that the caller has already shown must not change, and the engine reports a lock at once.
   const prepared = options.plan === undefined ? await prepareStackForDeployment(stack, options) : {};
-  const ownPlan = needsOwnPreview(options) ? await previewAndCheck(stack, options, prepared) : undefined;
+  // A platform's plan binds only that platform. A program that cannot be served may also have other resources and platforms.
+  const hasOtherResources = options.plan !== undefined && options.program === undefined;
+  const ownPlan =
+    needsOwnPreview(options) || hasOtherResources ? await previewAndCheck(stack, options, prepared) : undefined;
+  if (options.plan && ownPlan) assertNoNewDeletions(options.plan, ownPlan);
   const latest = ownPlan ?? options.plan;
   // With `refresh` the engine must still run, because a preview does not save the refreshed state.
   if (latest?.isUpToDate && !options.refresh) return reportUpToDate(latest, options);

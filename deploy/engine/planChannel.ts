@@ -39,7 +39,6 @@ export interface PlanChannelOptions {
   readonly onPlan?: ((plan: PlatformPlan) => void) | undefined;
 }
 
-/** A problem may quote another program's error. Everything else in a plan comes from the settings, which have no secrets. */
 const prepareProblem = (
   problem: SettingsProblem,
   { redact, completeCommands }: PlanChannelOptions,
@@ -47,7 +46,19 @@ const prepareProblem = (
   ...problem,
   ...(problem.message !== undefined && { message: completeCommands(redact(problem.message)) }),
   found: redact(problem.found),
+  expected: redact(problem.expected),
   remedy: completeCommands(problem.remedy),
+});
+
+/**
+ * These parts of a plan may quote an error, a log or a value in the cluster. Everything else comes from the settings, which
+ * have no secrets, and no decision reads these texts.
+ */
+const preparePlan = (plan: PlatformPlan, options: PlanChannelOptions): PlatformPlan => ({
+  ...plan,
+  warnings: plan.warnings.map((warning) => prepareProblem(warning, options)),
+  downPods: plan.downPods.map((text) => options.redact(text)),
+  manualChanges: plan.manualChanges.map((change) => ({ ...change, description: options.redact(change.description) })),
 });
 
 export function openPlanChannel(options: PlanChannelOptions): PlanChannel {
@@ -61,7 +72,7 @@ export function openPlanChannel(options: PlanChannelOptions): PlanChannel {
   const registered = new Set<string | undefined>();
 
   const addPlan = (received: PlatformPlan): void => {
-    const plan = { ...received, warnings: received.warnings.map((warning) => prepareProblem(warning, options)) };
+    const plan = preparePlan(received, options);
     const shown = formatPlanWarnings(plan);
     for (const [index, logged] of formatPlanWarnings(received).entries()) shownByLogged.set(logged, shown[index]);
     plans.push(plan);

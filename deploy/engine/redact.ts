@@ -9,8 +9,8 @@ const SECRET_NAME = /^(?!PULUMI_FALLBACK).*(PASSPHRASE|PASSWORD|TOKEN|SECRET|PRI
 const REFERENCE_NAME = /_(?:FILE|PATH|DIR|NAME|NAMESPACE|USER|USERNAME|PROVIDER|TYPE|TTL|ENABLED)$/;
 /** A one-letter passphrase would blank out half of the message and protect nothing. */
 const SHORTEST_SECRET = 4;
-/** A shorter value may be a part of an ordinary word or name, and replacing it there would reveal it. */
-const SHORTEST_UNIQUE_SECRET = 12;
+/** Such a value may be a part of an ordinary word or name, and replacing it there would reveal it. */
+const SHORT_WORD = /^[a-z][a-z.-]{0,10}$/i;
 
 const PLACEHOLDER = "[secret]";
 
@@ -35,7 +35,7 @@ export function redactEngineOutput(text: string, env: Readonly<Record<string, st
 }
 
 function redactValue(text: string, value: string): string {
-  if (value.length >= SHORTEST_UNIQUE_SECRET) return text.replaceAll(value, PLACEHOLDER);
-  const escaped = value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+  if (!SHORT_WORD.test(value)) return text.replaceAll(value, PLACEHOLDER);
+  const escaped = value.replaceAll(".", String.raw`\.`);
   return text.replace(new RegExp(String.raw`(?<!\w|\w[.-])${escaped}(?!\w|[.-]\w)`, "g"), PLACEHOLDER);
 }

@@ -81,8 +81,13 @@ function listChangedSettings(applied: AppliedSettingsByPath, settings: Settings,
 /**
  * The parts of the state that come from providers are left out, because a deployment that refreshes first sees newer
  * values than its preview did.
+ * @param platforms the named platforms in the state, if the deployment would delete them
  */
-export const digestPlanBasis = (previous: PreviousUpdate, settings: Settings): PlatformPlan["basis"] => ({
-  state: shortDigest({ ...previous, drawn: undefined, deployed: undefined }),
+export const digestPlanBasis = (
+  previous: PreviousUpdate,
+  settings: Settings,
+  platforms: readonly string[] = [],
+): PlatformPlan["basis"] => ({
+  state: shortDigest({ ...previous, drawn: undefined, deployed: undefined, platforms }),
   settings: shortDigest([flattenAppliedSettings(settings), settings.kubernetes]),
 });

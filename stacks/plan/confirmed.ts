@@ -14,7 +14,6 @@ export type ChangedSincePreview = "state" | "settings" | "cluster";
 /** Lists the effects that depend on the running cluster. A deployment may have fewer of them than its plan, but no others. */
 const listLiveEffects = ({ restarts, manualChanges, revocations, volumes }: PlatformPlan): string[] => [
   ...restarts.nodeSets.flatMap(({ name, restart }) => (restart ? `a restart of StatefulSet ${name}` : [])),
-  ...(restarts.ksqldb.length > 0 ? ["a restart of ksqlDB"] : []),
   ...manualChanges.map(({ title, path }) => `a manual change to ${path} of ${title}`),
   ...revocations.map(({ line }) => line),
   ...volumes,
@@ -30,9 +29,12 @@ const changeError = (path: ChangedSincePreview, found: string): SettingsProblem 
   remedy: "run the same command again, and review the new plan",
 });
 
+const UNPLANNED_PLATFORM =
+  "a platform that the preview did not reach; if the program creates it from an output, deploy that resource first with `pulumi up --target`";
+
 /** @param confirmed undefined if the confirmed plans do not include this platform */
 export function findChangesSincePreview(confirmed: PlatformPlan | undefined, current: PlatformPlan): SettingsProblem[] {
-  if (confirmed === undefined) return [changeError("settings", "a platform that the plan did not include")];
+  if (confirmed === undefined) return [changeError("cluster", UNPLANNED_PLATFORM)];
   const changed = [
     ...(confirmed.basis.settings === current.basis.settings ? [] : [changeError("settings", "other settings")]),
     ...(confirmed.basis.state === current.basis.state ? [] : [changeError("state", "another deployment")]),
