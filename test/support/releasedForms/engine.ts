@@ -20,7 +20,7 @@ import { PLAN_FOLDER_ENV } from "../../../stacks/plan/handover.ts";
 import type { PlatformPlan } from "../../../stacks/plan/types.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { formatAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
-import { planWith } from "../settings/plans.ts";
+import { planWith } from "../plans.ts";
 import { handOverPlan, rolloutStashEvent } from "./program.ts";
 
 export interface EngineScenario {

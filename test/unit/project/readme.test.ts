@@ -15,9 +15,9 @@ import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
 import { settingsOfPage } from "../../support/clouds/cloudStack.ts";
 import { projectPath } from "../../support/paths.ts";
+import { planAfter, previewOf } from "../../support/plans.ts";
 import { runCommandInProcess } from "../../support/processes/inProcessCommand.ts";
 import { loadTestSettings } from "../../support/settings/load.ts";
-import { planAfter, previewOf } from "../../support/settings/plans.ts";
 
 const STACK = "billing";
 /** The edit of README's stack file whose preview README shows. */

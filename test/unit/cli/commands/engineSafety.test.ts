@@ -5,6 +5,7 @@ import { mock } from "node:test";
 import { DryRunEnd } from "../../../../cli/commands/confirm.ts";
 import { createVolumePrompts } from "../../../../cli/commands/engine/steps.ts";
 import { projectPath } from "../../../support/paths.ts";
+import { planOfChange } from "../../../support/plans.ts";
 import { Workstation } from "../../../support/releasedForms/workstation.ts";
 
 describe("the commands that run the engine", () => {
@@ -98,6 +99,24 @@ describe("the commands that run the engine", () => {
       const { status, stderr, effects } = await workstation.run(line, given);
       assert.deepEqual([status, effects], [11, ["current, login state: previewDestroy shop"]]);
       assert.match(stderr, /the stack was changed after the preview\. Nothing was changed/);
+    });
+  }
+
+  it("up --yes deploys nothing if the program hands over no plan", async () => {
+    const { status, stderr, effects } = await workstation.run("up shop --yes --allow-data-loss", { plans: () => [] });
+    assert.deepEqual([status, effects], [1, ["current, login state: preview shop"]]);
+    assert.match(stderr, /did not hand over a plan/);
+  });
+
+  for (const line of ["up shop", "migrate shop security"]) {
+    it(`${line} stops and leaves the stack file as it was if another deployment runs during the question`, async () => {
+      let heap = "1g";
+      const plans = () => [planOfChange({ kafka: { heap } }, {})];
+      const given = { answer: "y", plans, duringQuestion: () => (heap = "900m") };
+      const { status, stderr, folder } = await workstation.run(line, given);
+      assert.equal(status, 11, stderr);
+      assert.match(stderr, /the stack was changed after the preview\. Nothing was changed/);
+      assert.doesNotMatch(readFileSync(join(folder, "Pulumi.shop.yaml"), "utf8"), /alongside/);
     });
   }
 

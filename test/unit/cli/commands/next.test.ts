@@ -3,11 +3,13 @@ import { strict as assert } from "node:assert";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { NotApprovedError, RefusedByRuleError } from "../../../../deploy/engine/errors.ts";
 import { applyProcedureStep } from "../../../../deploy/steps/applyStep.ts";
 import { formatProcedureStatuses, readProcedureStatuses, selectNextStep } from "../../../../deploy/steps/statuses.ts";
 import { loadSettings, SettingsError } from "../../../../stacks/settings/load.ts";
 import { formatAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { projectPath } from "../../../support/paths.ts";
+import { planWith, previewOf } from "../../../support/plans.ts";
 
 const FILE = "config:\n  kafka-platform:preset: none # ours\n  kafka-platform:topics: { items: { orders: {} } }\n";
 const input = { preset: "none", topics: { items: { orders: {} } } } as const;
@@ -57,6 +59,21 @@ describe("the next step of a multi-step change", () => {
     const before = readFileSync(file, "utf8");
     await applyProcedureStep("test", step(), (writeStep) => Promise.resolve().then(writeStep), file);
     assert.equal(readFileSync(file, "utf8"), before, "the same command goes on");
+  });
+
+  it("is taken out of the stack file again if its deployment is refused", async () => {
+    for (const refusal of [
+      new NotApprovedError("test", ["state"], previewOf(planWith())),
+      new RefusedByRuleError("test", []),
+    ]) {
+      const refuse = (writeStep: () => void): Promise<void> => {
+        writeStep();
+        assert.notEqual(readFileSync(file, "utf8"), FILE);
+        return Promise.reject(refusal);
+      };
+      await assert.rejects(applyProcedureStep("test", step(), refuse, file), refusal.constructor);
+      assert.equal(readFileSync(file, "utf8"), FILE);
+    }
   });
 
   it("reverts an upgrade in the stack file that was not applied", async () => {

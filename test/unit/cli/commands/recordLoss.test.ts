@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import { planOfChange } from "../../../support/plans.ts";
 import { Workstation } from "../../../support/releasedForms/workstation.ts";
-import { planOfChange } from "../../../support/settings/plans.ts";
 
 describe("a command that would delete records", () => {
   const plans = () => [

@@ -18,8 +18,8 @@ import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { startTlsApi, type TlsApiRequest } from "../../../support/fakes/tlsApiServer.ts";
 import { NEW_VOLUMES_INPUT, VolumeReplacementCluster } from "../../../support/fakes/volumeReplacement.ts";
+import { planAfter, previewOf } from "../../../support/plans.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
-import { planAfter, previewOf } from "../../../support/settings/plans.ts";
 
 const DONE = { outcome: "done" };
 const reasonsOf = (report: VolumeReplacementReport) =>

@@ -21,7 +21,7 @@ import {
 import { stripColours } from "../../../../deploy/engine/redact.ts";
 import { findRemediesForError } from "../../../../deploy/engine/remedies.ts";
 import type { Message, Step } from "../../../../deploy/engine/results.ts";
-import { planWith } from "../../../support/settings/plans.ts";
+import { planWith } from "../../../support/plans.ts";
 
 const STEP: Step = {
   op: "create",

@@ -1,11 +1,11 @@
 import { strict as assert } from "node:assert";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import { createEngineEventCollector } from "../../../../deploy/engine/collect.ts";
-import { redactEngineOutput, stripColours } from "../../../../deploy/engine/redact.ts";
+import { stripColours } from "../../../../deploy/engine/redact.ts";
 import type { DeployEvent, Step } from "../../../../deploy/engine/results.ts";
 import { destroyedData, losesData } from "../../../../deploy/plan/dataLoss.ts";
 import { formatChangeCounts, formatDeployPlan, formatStackOutputs } from "../../../../deploy/plan/progress.ts";
-import { planOfChange, previewOf } from "../../../support/settings/plans.ts";
+import { planOfChange, previewOf } from "../../../support/plans.ts";
 
 const step = (op: Step["op"], type: string, name = "kafka"): Step => ({
   op,
@@ -158,29 +158,6 @@ describe("deploy: the engine's messages about containers", () => {
         ?.severity;
     };
     assert.deepEqual([true, false].map(severity), ["info", "warning"]);
-  });
-});
-
-describe("deploy: the redaction of secrets", () => {
-  it("hides the values of environment variables that look like secrets, but not file paths", () => {
-    const env = {
-      PULUMI_CONFIG_PASSPHRASE: "correct horse",
-      PULUMI_CONFIG_PASSPHRASE_FILE: "/etc/pass",
-      AWS_TOKEN: "x",
-    };
-    assert.equal(redactEngineOutput("incorrect: correct horse in /etc/pass", env), "incorrect: [secret] in /etc/pass");
-  });
-
-  it("hides text that looks like a credential", () => {
-    const text = `sasl.jaas.config=… username="a" password="b c"; Authorization: Bearer abc.def AKIAABCDEFGHIJKLMNOP`;
-    const clean = redactEngineOutput(text, {});
-    assert.doesNotMatch(clean, /b c|abc\.def|AKIA/);
-    assert.match(clean, /username="a"/);
-  });
-
-  it("does not hide the error message about a setting that refers to a Secret", () => {
-    const line = "[mirror-without-login] mirrorMaker.clusters.dr.secret: found nothing with SASL_SSL, expected a name";
-    assert.equal(redactEngineOutput(line, {}), line);
   });
 });
 

@@ -12,9 +12,9 @@ import { planParts } from "../../../../deploy/plan/planParts.ts";
 import { formatDeployPlan } from "../../../../deploy/plan/planText.ts";
 import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { planOfChange, planWith, previewOf } from "../../../support/plans.ts";
 import { stackWithListeners, withApps, withOffice } from "../../../support/settings/additionalListeners.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
-import { planOfChange, planWith, previewOf } from "../../../support/settings/plans.ts";
 
 interface Change {
   /** The Pulumi resource name, which differs from the object's name. */

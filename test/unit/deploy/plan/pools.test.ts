@@ -6,8 +6,8 @@ import { losesData } from "../../../../deploy/plan/dataLoss.ts";
 import { describeNewStack } from "../../../../deploy/plan/newStack.ts";
 import { formatPodChanges } from "../../../../deploy/plan/podChanges.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { planAfter, previewOf } from "../../../support/plans.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
-import { planAfter, previewOf } from "../../../support/settings/plans.ts";
 import { withPools } from "../../../support/settings/poolChanges.ts";
 
 const poolStep = (op: Step["op"], before: number, after: number, diff: string[] = []): Step => ({

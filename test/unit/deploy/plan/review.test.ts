@@ -11,8 +11,8 @@ import * as deploy from "../../../../deploy/index.ts";
 import { formatDeployPlan } from "../../../../deploy/plan/progress.ts";
 import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { planAfter, planOfChange, previewOf } from "../../../support/plans.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
-import { planAfter, planOfChange, previewOf } from "../../../support/settings/plans.ts";
 
 const PLAN = previewOf(planOfChange({ kafka: { heap: "1g" } }, { kafka: { heap: "900m" } }), {
   stack: "prod",

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import type { SettingsProblem } from "../../../../components/shared/settings/problem.ts";
 import type { Step } from "../../../../deploy/engine/results.ts";
 import { planParts } from "../../../../deploy/plan/planParts.ts";
-import { planOfChange, previewOf } from "../../../support/settings/plans.ts";
+import { planOfChange, previewOf } from "../../../support/plans.ts";
 
 const warning = (rule: string, path: string): SettingsProblem => ({
   rule,

@@ -14,8 +14,8 @@ import { type ProgressOptions, startProgressDisplay } from "../../../../deploy/p
 import { clusterStartupSteps } from "../../../../local/cluster/up.ts";
 import type { ManualChange } from "../../../../stacks/state/manualEdits/types.ts";
 import { providerJobError } from "../../../support/engine/providerErrors.ts";
+import { planWith } from "../../../support/plans.ts";
 import { renderTerminal } from "../../../support/processes/terminalScreen.ts";
-import { planWith } from "../../../support/settings/plans.ts";
 
 function stepOf(component: string, kind: string, name: string, objectName: string, op: Step["op"] = "create"): Step {
   const type = `kubernetes:group/v1:${kind}`;

@@ -6,8 +6,8 @@ import type { OperationResult } from "../../../../deploy/engine/results.ts";
 import { createPlanFingerprint } from "../../../../deploy/plan/fingerprint.ts";
 import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/steps/volumes.ts";
 import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
+import { planAfter, planOfChange, previewOf } from "../../../support/plans.ts";
 import { begun, deployed, settings } from "../../../support/settings/deployments.ts";
-import { planAfter, planOfChange, previewOf } from "../../../support/settings/plans.ts";
 
 const previewIn = (state: string, plan: PlatformPlan = planOfChange({}, {})): OperationResult =>
   previewOf(plan, { fingerprint: createPlanFingerprint({ target: "", versions: "", settings: "", state, steps: "" }) });

@@ -8,7 +8,6 @@ import { parseTeamRequest } from "../../../../components/teams/request/request.t
 import { formatReconcileAction } from "../../../../components/topics/job/format.ts";
 import { redactEngineOutput } from "../../../../deploy/engine/redact.ts";
 import { redactLikelySecrets, redactSecrets } from "../../../../kafka/values/redaction.ts";
-import { formatChangedSetting } from "../../../../stacks/plan/text.ts";
 import { explainSettings, formatExplainedSettings } from "../../../../stacks/settings/explain.ts";
 import { type LoadedSettings, SettingsError, type SettingsProblem } from "../../../../stacks/settings/load.ts";
 import { findLikelySecrets } from "../../../../stacks/settings/mistakes/likelySecrets.ts";
@@ -19,9 +18,8 @@ import {
 } from "../../../../stacks/state/appliedSettings.ts";
 import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";
 import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
-import { uncheckedSettings } from "../../../support/settings/changes.ts";
+import { planAfter } from "../../../support/plans.ts";
 import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
-import { planAfter } from "../../../support/settings/plans.ts";
 import { cluster, inFolder, specs } from "../../cli/import/strimziFixtures.ts";
 
 const MARKER = "hunter2marker";
@@ -142,10 +140,7 @@ describe("a plain-text secret", () => {
 
   it("is hidden in the plan when its value changes", () => {
     const path = "connect.connectors.c.config.password";
-    const connectors = { c: { config: { "connector.class": "example.Sink", password: `${MARKER}2` } } };
-    const next = uncheckedSettings({ connect: { connectors } });
-    const applied = { ...flattenAppliedSettings(next), [path]: `"${MARKER}1"` };
-    const lines = planAfter({ applied }, next).settings.map(formatChangedSetting);
+    const lines = [formatSettingChange(path, { [path]: `"${MARKER}1"` }, { [path]: `"${MARKER}2"` })];
     assert.deepEqual(lines, [`${path}: "(not shown)" → "(not shown)"`]);
     assert.deepEqual(
       lines.map((line) => redactEngineOutput(line, {})),

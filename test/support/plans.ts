@@ -1,15 +1,15 @@
 /** Builds typed plans and the results that carry them, with the functions that the program and the library use. */
-import type { SettingsInput } from "../../../components/schema.ts";
-import type { Settings } from "../../../components/settings.ts";
-import type { OperationResult } from "../../../deploy/engine/results.ts";
-import { toPlanFields } from "../../../deploy/plan/resultFields.ts";
-import { planLosses } from "../../../stacks/approvals/plannedLosses.ts";
-import { digestPlanBasis, planChanges } from "../../../stacks/plan/changes.ts";
-import { formatPlanWarnings } from "../../../stacks/plan/text.ts";
-import type { PlatformPlan } from "../../../stacks/plan/types.ts";
-import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
-import type { PreviousUpdate } from "../../../stacks/state/read.ts";
-import { settings } from "./deployments.ts";
+import type { SettingsInput } from "../../components/schema.ts";
+import type { Settings } from "../../components/settings.ts";
+import type { OperationResult } from "../../deploy/engine/results.ts";
+import { toPlanFields } from "../../deploy/plan/resultFields.ts";
+import { planLosses } from "../../stacks/approvals/plannedLosses.ts";
+import { digestPlanBasis, planChanges } from "../../stacks/plan/changes.ts";
+import { formatPlanWarnings } from "../../stacks/plan/text.ts";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
+import { flattenAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import type { PreviousUpdate } from "../../stacks/state/read.ts";
+import { settings } from "./settings/deployments.ts";
 
 /** @param stackFile the settings as the user wrote them */
 export function planAfter(previous: PreviousUpdate, next: Settings, stackFile: object = {}): PlatformPlan {
