@@ -23,11 +23,9 @@ import { findExpiringOverrides, holdRestarts } from "./maintenance/hold.ts";
 import { findPauseProblems } from "./maintenance/paused.ts";
 import { assertOwnCluster, doubtsCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
-import { digestPlanBasis, planChanges } from "./plan/changes.ts";
-import { assertKeepsToPlan } from "./plan/confirmed.ts";
-import { readPlanRequest, writePlanReport } from "./plan/handover.ts";
+import { createPlan, publishPlan } from "./plan/create.ts";
+import { readPlanRequest } from "./plan/handover.ts";
 import { refusePlatform } from "./plan/refusal.ts";
-import { formatPlanWarnings } from "./plan/text.ts";
 import type { PlatformPlan } from "./plan/types.ts";
 import { mayOverwriteFields } from "./provider.ts";
 import { errorInStackFile, inStackFile, type StackFileLocation } from "./settings/files/problemFile.ts";
@@ -37,7 +35,7 @@ import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts"
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
 import { readRolledOutTemplates } from "./state/livePods/sets.ts";
-import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
+import { findOutdatedPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { type LiveKubernetesObject, readStoredObjects } from "./state/manualEdits/objects.ts";
 import { listStoppedNodeSets, planPodWork } from "./state/podWork.ts";
@@ -157,14 +155,12 @@ async function runChecks(
     isWholeProgram,
     isPreview: pulumi.runtime.isDryRun(),
   };
-  const {
-    approvals,
-    problems: approvalProblems,
-    ...removals
-  } = planLosses(previous, settings, identity.claims?.length !== 0, {
+  const lossSources = {
     corrections: location.name === undefined ? request.corrections : [],
     confirmed: confirmed?.losses,
-  });
+  };
+  const planned = planLosses(previous, settings, identity.claims?.length !== 0, lossSources);
+  const { approvals, problems: approvalProblems, ...removals } = planned;
   const checkCluster = (next: Settings): Promise<readonly SettingsProblem[]>[] => [
     assertNoForeignObjects(previous, next, lookups.findOwners, claims !== undefined),
     ...(queriesCluster ? [findClusterProblems(previous, next, checkOptions)] : []),
@@ -224,28 +220,19 @@ async function runChecks(
     ...(approvals && { approvals }),
   };
 
-  const deletedPlatforms = isWholeProgram
-    ? listStoredPlatforms(state)
-        .flatMap(({ name }) => name ?? [])
-        .sort()
-    : [];
-  const isPlatformFound = !ownershipWarnings.some(doubtsCluster) && live.some(({ kind }) => kind === "Service");
-  const plan: PlatformPlan = {
-    ...(location.name !== undefined && { name: location.name }),
-    basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings, deletedPlatforms),
-    ...removals,
-    ...planChanges(previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
-    manualChanges: manualChanges.changes,
-    // Only an explicit refresh may rebuild a platform that is gone, because it may run in another cluster or need a recovery.
-    missingObjects: isPlatformFound ? manualChanges.missingObjects : [],
-    ...(held && { held: held.pending }),
-    volumes: identity.volumePlan,
-    downPods: formatDownPodWarnings(previous, settings, live),
+  const plan = createPlan({
+    previous,
+    loaded,
+    held,
+    removals,
+    rollout,
+    live,
+    rolledOut,
+    manualChanges,
     warnings: isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems,
-  };
-  if (request.confirmed) assertKeepsToPlan(confirmed, plan);
-  writePlanReport(location.name, { plan });
-  for (const warning of new Set(formatPlanWarnings(plan))) await pulumi.log.warn(warning, scope.options.parent);
+    storedPlatforms: isWholeProgram ? listStoredPlatforms(state) : [],
+  });
+  await publishPlan(plan, request, scope.options.parent);
 
   return {
     previous,

@@ -186,7 +186,11 @@ describe("a stack whose objects were edited with kubectl", () => {
     const readData = (): Promise<string> => kubectl("get", "configmap/kafka-client", "-o", "jsonpath={.data}");
     const before = await readData();
     await kubectl("delete", "configmap/kafka-client");
-    await stack.up();
+    const plan = await stack.preview();
+    assert.deepEqual(section(plan, "Manual changes that are undone"), [
+      "ConfigMap kafka-client in namespace kafka-edits: the deployment recreates this missing object",
+    ]);
+    await stack.up({ plan });
     assert.equal(await readData(), before);
   });
 });

@@ -1,0 +1,69 @@
+/** Assembles a platform's plan from the results of the checks, and publishes it. */
+import * as pulumi from "@pulumi/pulumi";
+import type { Settings } from "../../components/settings.ts";
+import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import type { DeploymentSettings } from "../deploymentSettings.ts";
+import type { HeldDeployment } from "../maintenance/hold.ts";
+import { doubtsCluster } from "../ownership/deployment.ts";
+import type { RolledOutTemplates } from "../state/livePods/sets.ts";
+import { formatDownPodWarnings } from "../state/livePods/warnings.ts";
+import type { ManualChanges } from "../state/manualChanges.ts";
+import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
+import type { PreviousUpdate, RolloutRecord, StoredPlatform } from "../state/read.ts";
+import { digestPlanBasis, planChanges } from "./changes.ts";
+import { assertKeepsToPlan } from "./confirmed.ts";
+import { type PlanRequest, writePlanReport } from "./handover.ts";
+import { formatPlanWarnings } from "./text.ts";
+import type { PlatformPlan, Removals } from "./types.ts";
+
+interface PlanSources {
+  readonly previous: PreviousUpdate;
+  readonly loaded: DeploymentSettings;
+  readonly held: HeldDeployment | undefined;
+  readonly removals: Removals;
+  readonly rollout: RolloutRecord;
+  readonly live: readonly LiveKubernetesObject[];
+  readonly rolledOut: RolledOutTemplates;
+  readonly manualChanges: ManualChanges;
+  readonly warnings: readonly SettingsProblem[];
+  /** The platforms in the state, if the program is known to have no platform but this one. */
+  readonly storedPlatforms: readonly StoredPlatform[];
+}
+
+export function createPlan(sources: PlanSources): PlatformPlan {
+  const { previous, loaded, held, removals, rollout, live, rolledOut, manualChanges, warnings } = sources;
+  const settings: Settings = held?.settings ?? loaded.settings;
+  const deletedPlatforms = sources.storedPlatforms.flatMap(({ name }) => name ?? []).sort();
+  // Only an explicit refresh may rebuild a platform that is gone, because it may run in another cluster or need a recovery.
+  const isPlatformFound = !warnings.some(doubtsCluster) && live.some(({ kind }) => kind === "Service");
+  return {
+    ...(previous.name !== undefined && { name: previous.name }),
+    basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings, deletedPlatforms),
+    ...removals,
+    ...planChanges(previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
+    manualChanges: manualChanges.changes,
+    missingObjects: isPlatformFound ? manualChanges.missingObjects : [],
+    ...(held && { held: held.pending }),
+    volumes: loaded.identity.volumePlan,
+    downPods: formatDownPodWarnings(previous, settings, live),
+    warnings,
+  };
+}
+
+/**
+ * Hands the plan to the deploy library, and logs its warnings for plain `pulumi`.
+ * @throws SettingsError if the plan differs from the confirmed plan
+ */
+export async function publishPlan(
+  plan: PlatformPlan,
+  { confirmed }: PlanRequest,
+  parent: pulumi.Resource | undefined,
+): Promise<void> {
+  if (confirmed)
+    assertKeepsToPlan(
+      confirmed.find(({ name }) => name === plan.name),
+      plan,
+    );
+  writePlanReport(plan.name, { plan });
+  for (const warning of new Set(formatPlanWarnings(plan))) await pulumi.log.warn(warning, parent);
+}
