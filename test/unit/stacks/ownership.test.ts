@@ -146,7 +146,11 @@ describe("the check that a cluster is the stack's own", () => {
     return error.problems.map(({ rule }) => rule).join();
   };
 
-  function guard(operation: "destroy" | "refresh" | "up", resources: Resource[], options: ClusterGuardOptions = {}) {
+  function guard(
+    operation: "destroy" | "refresh" | "up",
+    resources: Resource[],
+    options: ClusterGuardOptions & { refresh?: boolean } = {},
+  ) {
     const stack = { exportStack: () => Promise.resolve({ version: 3, deployment: { resources } }) };
     const env = { KUBECONFIG: kubeconfig(), ...options.env };
     return assertStoredClusterIsOwn("dev", stack, operation, { ...options, env }).then(() => "ok", refusedRule);
@@ -244,7 +248,8 @@ describe("the check that a cluster is the stack's own", () => {
 
   it("lets a recovery refresh in a new cluster, and `refresh` itself only if the cluster is gone", async () => {
     live = [twin.namespace];
-    assert.equal(await guard("up", deployed), "ok");
+    assert.equal(await guard("up", deployed, { refresh: true }), "ok");
+    assert.equal(await guard("up", deployed), ABSENT, "a refresh that only the project asks for");
     assert.equal(await guard("refresh", deployed), ABSENT);
     assert.equal(await guard("refresh", deployed, { clusterIsGone: true }), "ok");
     assert.equal(await guard("destroy", deployed, { clusterIsGone: true }), WRONG);

@@ -94,7 +94,7 @@ describe("the plan that the program hands over", () => {
       assert.deepEqual([...lostData].sort(), expected.slice(0, 2).sort());
       assert.deepEqual([revokedAccess, disabledSafeguards], [[expected[2]], [expected[3]]]);
       assert.throws(() => {
-        assertDataLossAllowed(result, {} as Parameters<typeof assertDataLossAllowed>[1]);
+        assertDataLossAllowed(result, {});
       }, DataLossNotAllowedError);
       const shown = formatDeployPlan(result);
       for (const line of expected) assert.ok(shown.includes(`\n  ${line}\n`), shown);

@@ -26,7 +26,7 @@ const withOrders = (partitions: number, config = {}): FakeKafka =>
 function connectTo({ cluster }: FakeKafka): void {
   for (const method of ["any", "to"] as const)
     mock.method(BrokerConnections.prototype, method, () => Promise.resolve({}));
-  const call = cluster.call as (target: string, name: string, ...args: unknown[]) => Promise<unknown>;
+  const call = cluster.call.bind(cluster) as (target: string, name: string, ...args: unknown[]) => Promise<unknown>;
   mock.method(Base.prototype, kGetApi, (name: string, done: (error: null, api: object) => void) => {
     done(null, { async: (_connection: unknown, ...args: unknown[]) => call("any", name, ...args) });
   });
