@@ -4,13 +4,18 @@
  */
 import { type KubeconfigSource, resolveKubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import type { LoadedSettings } from "../../stacks/settings/load.ts";
-import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
+import { type EngineOptions, requireStackFile, stackFilePath } from "../engine/engine.ts";
 import { loadStackSettings } from "../stackSettings.ts";
 
 export function resolveStackAccess(
   stack: string,
-  { workDir, configFile, env }: EngineOptions,
+  options: EngineOptions,
 ): Pick<LoadedSettings, "settings" | "warnings"> & { readonly access: KubeconfigSource } {
-  const { settings, warnings } = loadStackSettings(stack, { dir: workDir, file: requireStackFile(stack, configFile) });
-  return { settings, warnings, access: resolveKubeconfigSource(settings.kubernetes, { ...process.env, ...env }) };
+  const file = requireStackFile(stack, stackFilePath(stack, options));
+  const { settings, warnings } = loadStackSettings(stack, { dir: options.workDir, file });
+  return {
+    settings,
+    warnings,
+    access: resolveKubeconfigSource(settings.kubernetes, { ...process.env, ...options.env }),
+  };
 }

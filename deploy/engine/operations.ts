@@ -12,14 +12,14 @@ import { diffFingerprints } from "../plan/fingerprint.ts";
 import { formatObjectLabel } from "../plan/objectChanges.ts";
 import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
 import type { WatchOptions } from "./clusterWatchers.ts";
-import { runDeployment } from "./deployment.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError } from "./errors.ts";
 import { cancelKilledOperation, type PreparedStack, prepareStackForDeployment } from "./killed/cleanup.ts";
-import { runPreview, runPreviewWithKafka } from "./previews.ts";
 import { withProgramProcess } from "./programProcess.ts";
 import type { OperationResult, Outputs, Step, UpResult } from "./results.ts";
 import { type DeployOptions, findCachedPreview, runOperation } from "./runOperation.ts";
+import { runDeployment } from "./runs/deployment.ts";
+import { runPreview, runPreviewWithKafka } from "./runs/previews.ts";
 
 export type { DeployOptions };
 

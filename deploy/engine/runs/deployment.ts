@@ -1,20 +1,20 @@
 /** Runs the engine's deployment, bound to the plan that preceded it. */
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
-import { CHANGED_SINCE_PREVIEW_RULE_ID } from "../../stacks/plan/confirmed.ts";
-import type { PlatformPlan } from "../../stacks/plan/types.ts";
-import { diffPlanContext, type FingerprintPart, toFingerprintPart } from "../plan/fingerprint.ts";
-import { isComponentStep } from "../progress/eventText.ts";
-import { DeployError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
-import type { PreparedStack } from "./killed/cleanup.ts";
-import { hasMissingObjects } from "./previews.ts";
-import type { DeployEvent, OperationResult, Outputs, Step } from "./results.ts";
+import { CHANGED_SINCE_PREVIEW_RULE_ID } from "../../../stacks/plan/confirmed.ts";
+import type { PlatformPlan } from "../../../stacks/plan/types.ts";
+import { diffPlanContext, type FingerprintPart, toFingerprintPart } from "../../plan/fingerprint.ts";
+import { isComponentStep } from "../../progress/eventText.ts";
+import { DeployError, NotApprovedError, RefusedByRuleError } from "../errors.ts";
+import type { PreparedStack } from "../killed/cleanup.ts";
+import type { DeployEvent, OperationResult, Outputs, Step } from "../results.ts";
 import {
   type DeployOptions,
   type EngineCall,
   findCachedPreview,
   type RunOptions,
   runOperation,
-} from "./runOperation.ts";
+} from "../runOperation.ts";
+import { hasMissingObjects } from "./previews.ts";
 
 /**
  * Stops the Automation API from reading outputs and history after a deployment, because the engine's events already
@@ -28,7 +28,7 @@ const skipReadAfterUp = (stack: Stack): Stack =>
 
 /** The program cannot notice another cluster for a new stack, because both clusters are empty. */
 async function assertSameContext(plan: OperationResult, { workspace }: Stack, options: DeployOptions): Promise<void> {
-  const { identifyPlanTarget } = await import("../plan/planTarget.ts");
+  const { identifyPlanTarget } = await import("../../plan/planTarget.ts");
   const target = await identifyPlanTarget(plan.stack, options, workspace);
   const differs = diffPlanContext(plan.fingerprint ?? "", target, workspace.pulumiVersion);
   if (differs.length > 0) throw new NotApprovedError(plan.stack, differs, plan);
@@ -87,7 +87,7 @@ export async function runDeployment(
       error.markAsPartlyApplied();
     }
     if (begun.length > 0) {
-      const { findPlannedOutcomes } = await import("../plan/outcomes/find.ts");
+      const { findPlannedOutcomes } = await import("../../plan/outcomes/find.ts");
       const progress = { started, finished, plannedSteps: plan?.steps ?? [], settings: cached?.settings };
       error.addOutcomes(await findPlannedOutcomes({ stack, plans: begun, ...progress }, options));
     }

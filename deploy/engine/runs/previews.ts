@@ -1,10 +1,10 @@
 /** Runs the engine's previews of a deployment, until the plan is complete. */
-import type { PlatformPlan } from "../../stacks/plan/types.ts";
-import { completeWithKafka } from "../plan/livePlan.ts";
-import type { PreparedStack } from "./killed/cleanup.ts";
-import { isRefreshConfigured } from "./refreshOption.ts";
-import type { OperationResult } from "./results.ts";
-import { type DeployOptions, type RunOptions, runOperation } from "./runOperation.ts";
+import type { PlatformPlan } from "../../../stacks/plan/types.ts";
+import { completeWithKafka } from "../../plan/livePlan.ts";
+import type { PreparedStack } from "../killed/cleanup.ts";
+import { isRefreshConfigured } from "../refreshOption.ts";
+import type { OperationResult } from "../results.ts";
+import { type DeployOptions, type RunOptions, runOperation } from "../runOperation.ts";
 
 type PreviewOptions = DeployOptions & { readonly approved?: string };
 
