@@ -3,10 +3,11 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { recoverPlatform } from "../../../../cli/backup/recover.ts";
+import { assertKeepsRestoredData, recoverPlatform } from "../../../../cli/backup/recover.ts";
 import { PREVIOUS_CLUSTER_SUFFIX } from "../../../../components/backup/job/metadata/format.ts";
 import { platformLabels } from "../../../../components/shared/labels.ts";
 import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
+import { planOfChange, previewOf } from "../../../support/plans.ts";
 
 const [OF_BEFORE, NEWER] = ["2024-01-31T02-17-04Z-3f9a", "2999-01-01T00-00-00Z-0001"];
 const KEYS = { AWS_ACCESS_KEY_ID: "id", AWS_SECRET_ACCESS_KEY: "key" };
@@ -18,6 +19,16 @@ const SETTINGS = {
 };
 
 const recordsOf = (topic: string) => `restore-records --topic ${topic} --to ${topic} --backup ${OF_BEFORE} --yes`;
+
+describe("a deployment after the restore of a recovery", () => {
+  it("is stopped if the stack file has been edited so that it deletes restored records", () => {
+    const orders = (retention: string) => ({ topics: { items: { orders: { retention } } } });
+    assertKeepsRestoredData(previewOf(planOfChange(orders("7d"), orders("30d"))));
+    assert.throws(() => {
+      assertKeepsRestoredData(previewOf(planOfChange(orders("7d"), orders("1d"))));
+    }, /would delete data:\n {2}orders: retention\.ms 7d → 1d/);
+  });
+});
 
 describe("R-BKP-05 backup -- recover", () => {
   let folder: string;

@@ -5,7 +5,7 @@ import { preview, up } from "../../../../deploy/engine/operations.ts";
 import type { OperationResult } from "../../../../deploy/engine/results.ts";
 import type { FingerprintPart } from "../../../../deploy/plan/fingerprint.ts";
 import { PLAN_FOLDER_ENV, type PlanRequest, readPlanRequest } from "../../../../stacks/plan/handover.ts";
-import { planOfChange } from "../../../support/plans.ts";
+import { planOfChange, planWith } from "../../../support/plans.ts";
 import { type LibraryProject, openLibraryProject } from "../../../support/releasedForms/library.ts";
 import { inPlanFolder } from "../../../support/releasedForms/program.ts";
 
@@ -52,6 +52,40 @@ describe("a deployment that receives a plan", () => {
   it("lists what the program has found in the cluster and the plan lacks", async () => {
     project.useEngine({ plans: () => [{ ...planned, volumes: ["data-kafka-0 is reused"] }] });
     await assert.rejects(deploy(stored), /Nothing was changed\. .*\n {2}Not in the plan: data-kafka-0 is reused$/);
+  });
+
+  it("does not claim that nothing was changed if a later platform differs from its plan", async () => {
+    const later = planWith({ name: "later" });
+    project.useEngine({ plans: () => [planned, later] });
+    const plan = structuredClone(await preview("shop", project.options));
+    const type = "kubernetes:core/v1:ConfigMap";
+    project.useEngine({
+      plans: () => [planned, { ...later, volumes: ["data-kafka-0 is reused"] }],
+      onRun: ({ emit }) => {
+        emit({ resourcePreEvent: { metadata: { op: "update", type, urn: `urn:pulumi:shop::p::${type}::first` } } });
+      },
+    });
+    await assert.rejects(deploy(plan), (error) => {
+      assert.ok(error instanceof NotApprovedError, String(error));
+      assert.match(error.message, /Other resources had already changed/);
+      assert.deepEqual(
+        error.outcomes.map(({ line }) => line),
+        planned.losses.map(({ line }) => line),
+      );
+      return true;
+    });
+  });
+
+  it("hides the secrets in the logs and values that its plan quotes", async () => {
+    const change = { kind: "Service", name: "kafka", title: "Service kafka", path: "spec", keepsPods: false } as const;
+    const description = "Somebody set https://bob:s3cretpw@example.com.";
+    const quoting = planWith({
+      downPods: ["kafka-0 crashes: Bearer abcDEF123456"],
+      manualChanges: [{ ...change, effect: "removes", description }],
+    });
+    project.useEngine({ plans: () => [quoting] });
+    const plan = await preview("shop", project.options);
+    assert.doesNotMatch(JSON.stringify([plan, await deploy(plan)]), /abcDEF123456|s3cretpw/);
   });
 
   it("does not start the engine for the plan of another stack", async () => {

@@ -6,7 +6,6 @@ import { exitCodeForError } from "../../../../cli/commands/failure.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { readActualTopics } from "../../../../components/topics/job/observe.ts";
 import { BrokerConnections } from "../../../../deploy/cluster/direct/brokerConnections.ts";
-import { stackFilePath } from "../../../../deploy/engine/engine.ts";
 import { RefusedByRuleError } from "../../../../deploy/engine/errors.ts";
 import { preview } from "../../../../deploy/engine/operations.ts";
 import type { OperationResult } from "../../../../deploy/engine/results.ts";
@@ -65,8 +64,7 @@ describe("a preview that can read Kafka", () => {
         for (const metadata of stepsOf(before, after)) emit({ resourcePreEvent: { metadata } });
       },
     });
-    const configFile = stackFilePath("shop", project.options);
-    return preview("shop", { ...project.options, configFile, lookupSeconds: 2 });
+    return preview("shop", { ...project.options, lookupSeconds: 2 });
   }
 
   it("refuses a topic that the reconcile Job would fail on", async () => {
