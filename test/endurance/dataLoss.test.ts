@@ -136,7 +136,12 @@ describe("a change that deletes records", function () {
   it("leaves an accurate restart plan if its deployment restarts the broker and then fails", async () => {
     const shrunk: Topics = { ...orders("5d"), orders: { retention: "5d", partitions: 1 } };
     configure(shrunk, "288m", allowUntilTomorrow("the reconcile Job must fail", "partitions-decreased"));
-    const failed = await run([process.execPath, "deploy/command.mjs", "deploy", "up", STACK, "--yes"]);
+    const up = [process.execPath, "deploy/command.mjs", "deploy", "up", STACK, "--yes"];
+    const refused = await run(up);
+    assert.equal(refused.code, 3, refused.stderr);
+    assert.match(refused.stderr, /\[topic-differs\] topics\.items\.orders/);
+    // The preview foresees the failure only if it reads Kafka.
+    const failed = await run([...up, "--lookup-seconds", "0"]);
     assert.equal(failed.code, 5, failed.stderr);
     configure(orders("5d"), "288m");
     assert.deepEqual((await plan()).restartPlan, [

@@ -188,7 +188,9 @@ describe("a stack's lifecycle on the Pulumi engine", function () {
       ...allowed("partitions-decreased"),
     });
     await assert.rejects(stack.upOnward(shrunk), /user\.events/);
-    assert.match((await stack.preview(shrunk)).restartPlan.join("\n"), /kafka\.heap: "256m" → "288m"/);
+    // A preview that reads Kafka would refuse the topic.
+    const { restartPlan } = await stack.preview(shrunk, { lookupSeconds: 0 });
+    assert.match(restartPlan.join("\n"), /kafka\.heap: "256m" → "288m"/);
   });
 
   it("R-PRG-15 the next deployment after a failed deployment succeeds, and leaves nothing to do", async () => {
