@@ -19,7 +19,16 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { clearPendingOperations } from "../../deploy/engine/killed/pendingOperations.ts";
 import { probeLock } from "../../deploy/engine/killed/stackLock.ts";
-import { cancel, type DeployEvent, preview, StackLockedError, type UpOptions, up } from "../../deploy/index.ts";
+import { runOperation } from "../../deploy/engine/runOperation.ts";
+import {
+  cancel,
+  type DeployEvent,
+  PlanMissingError,
+  preview,
+  StackLockedError,
+  type UpOptions,
+  up,
+} from "../../deploy/index.ts";
 import { ensurePulumiEngine } from "../../local/index.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { describeOnLinux } from "../support/linuxOnly.ts";
@@ -162,9 +171,13 @@ describeOnLinux("an update that is killed while it creates an object", function 
     assert.equal(readState(), before);
     await clearPendingOperations("dev", options(), connect);
     assert.doesNotMatch(readState(), PENDING_OR_PLAIN, messages.join("\n"));
-    const { steps } = await preview("dev", options("first,third"));
+    // The library previews only programs that have a platform.
+    await assert.rejects(preview("dev", options("first,third")), PlanMissingError);
+    const { result } = await runOperation("dev", "state", options("first,third"), (stack, engine) =>
+      stack.preview(engine),
+    );
     assert.deepEqual(
-      steps.map(({ op, name }) => `${op} ${name}`),
+      result.steps.map(({ op, name }) => `${op} ${name}`),
       ["update third"],
     );
     await up("dev", options());
