@@ -21,12 +21,15 @@ const orders = (topic: object): SettingsInput => ({ preset: "none", topics: { it
 const withOrders = (partitions: number, config = {}): FakeKafka =>
   fakeKafka({ orders: { partitions, replicationFactor: 3, config } });
 
+/** Node's mocks cannot restore a method whose key is a symbol, so the tests replace and restore this one themselves. */
+const originalGetApi: unknown = Reflect.get(Base.prototype, kGetApi);
+
 /** Makes the library's client send its requests to the fake. */
 function connectTo({ cluster }: FakeKafka): void {
   for (const method of ["any", "to"] as const)
     mock.method(BrokerConnections.prototype, method, () => Promise.resolve({}));
   const call = cluster.call.bind(cluster) as (target: string, name: string, ...args: unknown[]) => Promise<unknown>;
-  mock.method(Base.prototype, kGetApi, (name: string, done: (error: null, api: object) => void) => {
+  Reflect.set(Base.prototype, kGetApi, (name: string, done: (error: null, api: object) => void) => {
     done(null, { async: (_connection: unknown, ...args: unknown[]) => call("any", name, ...args) });
   });
 }
@@ -53,6 +56,7 @@ describe("a preview that can read Kafka", () => {
   afterEach(() => {
     project.close();
     mock.restoreAll();
+    Reflect.set(Base.prototype, kGetApi, originalGetApi);
   });
 
   function previewChange(kafka: FakeKafka, before: SettingsInput, after: SettingsInput): Promise<OperationResult> {
