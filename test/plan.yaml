@@ -314,7 +314,7 @@ endurance/firstStack:
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
-  last: {passed: 4, seconds: 124, date: 2027-01-01, commit: ff398459}
+  last: {passed: 4, seconds: 148, date: 2027-01-03, commit: 347aed33}
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
@@ -493,7 +493,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 8, seconds: 423, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 10, seconds: 737, date: 2027-01-03, commit: 347aed33}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
@@ -610,9 +610,11 @@ engine/backupBucket:
 engine/confirmedPlan:
   class: rotation
   folders: [stacks/plan, deploy/engine, cli/commands/engine, deploy/steps]
+  last: {passed: 7, seconds: 193, date: 2027-01-03, commit: 347aed33}
 engine/destroyAndCancel:
   class: rotation
   folders: [cli/commands/engine, deploy/engine]
+  last: {passed: 2, seconds: 61, date: 2027-01-03, commit: 347aed33}
 engine/dryRun:
   class: rotation
   folders: [components, stacks/presets]
