@@ -33,6 +33,7 @@ import { namespaceSettings } from "./namespace/settings.ts";
 import { repairSettings } from "./repair/settings.ts";
 import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
 import { cipherSuitesSchema, tlsVersionsSchema } from "./shared/settings/listenerOptions.ts";
+import { markRestartOnly } from "./shared/settings/restartOnly.ts";
 import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
 import { markSharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { classNameSchema, imageRegistrySchema, labelsSchema, tolerationsSchema } from "./shared/settings/values.ts";
@@ -112,24 +113,35 @@ const schedulingSettings = defineSettingsSection({
   key: "scheduling",
   description: "Kubernetes nodes and zones in which the pods run",
   schema: z.strictObject({
-    antiAffinity: z.enum(["required", "preferred", "none"]).meta({
-      description:
-        "Whether running brokers on separate Kubernetes nodes is a requirement or only a preference. The same applies to controllers and ZooKeeper servers. Default: `required` in the environment `prod`, otherwise `preferred`",
-    }),
-    zoneSpread: z.enum(["required", "preferred", "none"]).meta({
-      description:
-        "Whether spreading brokers evenly across zones is a requirement or only a preference. The same applies to controllers and ZooKeeper servers",
-    }),
-    nodeSelector: labelsSchema.meta({
-      description:
-        "Labels that a Kubernetes node must have to run the platform's pods. Jobs and the exporter ignore all but the labels for operating system and architecture",
-    }),
-    tolerations: tolerationsSchema.meta({
-      description: "Tolerations of all the platform's pods, written as in a pod spec",
-    }),
-    priorityClass: classNameSchema.nullable().meta({
-      description: "Name of an existing PriorityClass for brokers, controllers and ZooKeeper servers, or null for none",
-    }),
+    antiAffinity: markRestartOnly(
+      z.enum(["required", "preferred", "none"]).meta({
+        description:
+          "Whether running brokers on separate Kubernetes nodes is a requirement or only a preference. The same applies to controllers and ZooKeeper servers. Default: `required` in the environment `prod`, otherwise `preferred`",
+      }),
+    ),
+    zoneSpread: markRestartOnly(
+      z.enum(["required", "preferred", "none"]).meta({
+        description:
+          "Whether spreading brokers evenly across zones is a requirement or only a preference. The same applies to controllers and ZooKeeper servers",
+      }),
+    ),
+    nodeSelector: markRestartOnly(
+      labelsSchema.meta({
+        description:
+          "Labels that a Kubernetes node must have to run the platform's pods. Jobs and the exporter ignore all but the labels for operating system and architecture",
+      }),
+    ),
+    tolerations: markRestartOnly(
+      tolerationsSchema.meta({
+        description: "Tolerations of all the platform's pods, written as in a pod spec",
+      }),
+    ),
+    priorityClass: markRestartOnly(
+      classNameSchema.nullable().meta({
+        description:
+          "Name of an existing PriorityClass for brokers, controllers and ZooKeeper servers, or null for none",
+      }),
+    ),
   }),
   defaults: {
     antiAffinity: "preferred",

@@ -44,3 +44,13 @@ export function settingsToJsonObject({
   const items = settings.topics.items.map(({ name, ...topic }) => [name, topic] as const);
   return { ...settings, topics: { ...settings.topics, items: Object.fromEntries(items) } };
 }
+
+/** The inverse of {@link settingsToJsonObject}. It validates nothing. */
+export function settingsFromJsonObject(tree: JsonObject): Omit<Settings, "kubernetes"> {
+  const topics = tree["topics"] as JsonObject;
+  const items = Object.entries(topics["items"] as JsonObject).map(([name, topic]) => ({
+    name,
+    ...(topic as Omit<TopicSettings, "name">),
+  }));
+  return { ...tree, topics: { ...topics, items } } as unknown as Omit<Settings, "kubernetes">;
+}

@@ -81,6 +81,7 @@ export function loadStackSettings(
       warnings: loaded.warnings.map(inStackFile(location)),
       chosenPaths,
       checkVariant: loaded.checkVariant,
+      resolveVariant: loaded.resolveVariant,
       get provenance() {
         return loaded.provenance;
       },

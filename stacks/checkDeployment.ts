@@ -19,8 +19,9 @@ import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/op
 import { toPlainSettings } from "./embedding/plainSettings.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
 import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
-import { findExpiringOverrides, holdRestarts } from "./maintenance/hold.ts";
+import { holdRestarts } from "./maintenance/hold.ts";
 import { findPauseProblems } from "./maintenance/paused.ts";
+import { findExpiringOverrides } from "./maintenance/problems.ts";
 import { assertOwnCluster, doubtsCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
 import { createPlan, publishPlan } from "./plan/create.ts";
@@ -119,13 +120,13 @@ async function runChecks(
   const loaded = await loadDeploymentSettings(previous, plainInput, lookups);
   const { settings: wanted, identity, warnings, chosen } = loaded;
   assertOptionsMatchSettings(wanted, options);
-  const held = await holdRestarts(previous, loaded, {
+  const decision = await holdRestarts(previous, loaded, {
     now: new Date(),
     keepsWaiting: confirmed?.held !== undefined,
     used: findUsedIdentities(previous, wanted, identity.former),
     listLiveObjects: () => lookups.listLiveObjects(wanted),
   });
-  const settings = held?.settings ?? wanted;
+  const { settings, waiting, previous: running } = decision;
 
   const platform = { name: location.name, settings, cluster: options.kubernetes ?? settings.kubernetes };
   await assertPlatformNotMoved(state, location, platform);
@@ -166,7 +167,7 @@ async function runChecks(
     ...(queriesCluster ? [findClusterProblems(previous, next, checkOptions)] : []),
   ];
   // A change that the cluster cannot run is refused now, and not in the window, when nobody may be watching.
-  const pendingHeldWarnings = awaitLater(assertNoErrors(held ? checkCluster(wanted) : []));
+  const pendingHeldWarnings = awaitLater(assertNoErrors(waiting ? checkCluster(wanted) : []));
   const mayBePaused = previous.applied !== undefined && (queriesCluster || overrides.findPause !== undefined);
   const pendingClusterWarnings = awaitLater(
     assertNoErrors([
@@ -184,24 +185,25 @@ async function runChecks(
     ]),
   );
 
-  const expiring = held ? findExpiringOverrides(wanted, await pendingHeldWarnings, held.startDay) : [];
+  const expiring = waiting ? findExpiringOverrides(wanted, await pendingHeldWarnings, waiting.startDay) : [];
   if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
   const clusterWarnings = await pendingClusterWarnings;
   const stored = readStoredObjects(state, location);
   // `findManualChanges` reports a failure.
   const live = await listing.catch(() => []);
   const rolledOut = readRolledOutTemplates(live, stored);
-  const manualChanges = await findManualChanges(previous, settings, () => listing, { stored, rolledOut });
+  const waitingSets = waiting?.change.nodeSets;
+  const manualChanges = await findManualChanges(running, settings, () => listing, { stored, rolledOut, waitingSets });
 
   const problems = [
     ...warnings,
     ...ownershipWarnings,
     ...changeWarnings,
-    ...(held?.warnings ?? []),
+    ...(waiting?.warnings ?? []),
     ...clusterWarnings,
     ...manualChanges.warnings,
     ...(ownershipWarnings.some(doubtsCluster) ? [] : manualChanges.missingObjectWarnings),
-    ...findOutdatedPodWarnings(previous, settings, live),
+    ...findOutdatedPodWarnings(running, settings, live, waitingSets),
   ];
 
   // If somebody added or stopped nodes by hand, treat the previous deployment as unfinished. The preflight Job then
@@ -223,7 +225,7 @@ async function runChecks(
   const plan = createPlan({
     previous,
     loaded,
-    held,
+    decision,
     removals,
     rollout,
     live,
@@ -245,7 +247,7 @@ async function runChecks(
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
-    podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, stoppedSets }),
+    podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

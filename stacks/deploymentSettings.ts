@@ -29,7 +29,7 @@ import { findClusterIdentity, type PlatformIdentity } from "./state/identity.ts"
 import { chooseInitialQuorumKind, keepAppliedQuorumKind, pinKafkaReleaseLine } from "./state/pinnedDefaults.ts";
 import type { PreviousUpdate } from "./state/read.ts";
 
-export interface DeploymentSettings extends Pick<LoadedSettings, "settings" | "warnings" | "checkVariant"> {
+export interface DeploymentSettings extends Omit<LoadedSettings, "provenance"> {
   readonly identity: PlatformIdentity;
   /** The settings as the user wrote them, without defaults. */
   readonly stackFile: object;
@@ -66,9 +66,13 @@ export async function loadDeploymentSettings(
   if (applied !== undefined) {
     const loaded = load(readAppliedValue(applied, "podDefaults"));
     const unfinished = interruptedDeploymentSettings(previous);
-    const settings = keepAutomaticSettings(keepAppliedQuorumKind(loaded.settings, applied), applied, unfinished);
+    const withKeptValues = (next: Settings): Settings =>
+      keepAutomaticSettings(keepAppliedQuorumKind(next, applied), applied, unfinished);
+    const settings = withKeptValues(loaded.settings);
     const identity = await findClusterIdentity(previous, settings, findVolumes);
-    return { settings, identity, stackFile, warnings: loaded.warnings, checkVariant: loaded.checkVariant, chosen: {} };
+    const { warnings, checkVariant } = loaded;
+    const resolveVariant: LoadedSettings["resolveVariant"] = (edit) => withKeptValues(loaded.resolveVariant(edit));
+    return { settings, identity, stackFile, warnings, checkVariant, resolveVariant, chosen: {} };
   }
 
   const loadedAsNew = load(LATEST_POD_DEFAULTS);
@@ -88,8 +92,9 @@ export async function loadDeploymentSettings(
     identity.quorum,
     previous.record,
   );
-  const { warnings, checkVariant } = loaded;
-  return { settings, identity, stackFile, beforeChoices: loadedAsNew.settings, warnings, checkVariant, chosen };
+  const { warnings, checkVariant, resolveVariant } = loaded;
+  const beforeChoices = loadedAsNew.settings;
+  return { settings, identity, stackFile, beforeChoices, warnings, checkVariant, resolveVariant, chosen };
 }
 
 /**

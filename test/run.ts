@@ -32,6 +32,7 @@ const SLOW_FILES = [
   "deploy/program",
   "components/zookeeper/ensemble",
   "components/mirrorMaker/switch",
+  "stacks/maintenance/allSettings",
   "stacks/settings/plainSecrets",
   "stacks/settings/rules/rules",
   "stacks/settings/remedies",

@@ -3,6 +3,7 @@
  * checks the fields that this schema omits.
  */
 import * as z from "zod";
+import { markRestartOnly } from "../shared/settings/restartOnly.ts";
 import { defineSettingsSection, type SectionSettings } from "../shared/settings/section.ts";
 import {
   classNameSchema,
@@ -188,13 +189,19 @@ const appAdditions = z.strictObject({
   ...podFields.partial().shape,
 });
 
+/** The `app` labels of brokers, controllers and ZooKeeper servers. */
+const NODE_APPS: readonly string[] = ["kafka", "kafka-controller", "zookeeper"];
+
 export const additionsSettings = defineSettingsSection({
   key: "additions",
   description: "Additions to pods, selected by their app label",
-  schema: z.record(z.string(), appAdditions).meta({
-    description:
-      "Additions to the platform's pods. Each key selects the pods whose `app` label has that value, for example `kafka`",
-  }),
+  schema: markRestartOnly(
+    z.record(z.string(), appAdditions).meta({
+      description:
+        "Additions to the platform's pods. Each key selects the pods whose `app` label has that value, for example `kafka`",
+    }),
+    { keys: (app) => NODE_APPS.includes(app) },
+  ),
   defaults: {},
 });
 

@@ -1,5 +1,6 @@
 /** Settings of the agent's pods. */
 import * as z from "zod";
+import { markRestartOnly } from "../shared/settings/restartOnly.ts";
 import { defineSettingsSection } from "../shared/settings/section.ts";
 import { imageSchema, resourcesSchema } from "../shared/settings/values.ts";
 
@@ -7,14 +8,19 @@ export const agentSettings = defineSettingsSection({
   key: "agent",
   description: "The platform's Jobs, and the sidecar in each broker and controller pod",
   schema: z.strictObject({
-    image: imageSchema.meta({
-      description:
-        "Node.js image for the platform's Jobs, and for the sidecar in each broker and controller pod. Changing it restarts those pods",
-    }),
+    image: markRestartOnly(
+      imageSchema.meta({
+        description:
+          "Node.js image for the platform's Jobs, and for the sidecar in each broker and controller pod. Changing it restarts those pods",
+      }),
+    ),
     resources: resourcesSchema.meta({ description: "CPU and memory of each of the platform's Jobs" }),
-    sidecarResources: resourcesSchema.meta({
-      description: "CPU and memory of each sidecar, of the disk guard, and of the pods that restart failed connectors",
-    }),
+    sidecarResources: markRestartOnly(
+      resourcesSchema.meta({
+        description:
+          "CPU and memory of each sidecar, of the disk guard, and of the pods that restart failed connectors",
+      }),
+    ),
   }),
   defaults: {
     image: "docker.io/library/node:24.21.0-bookworm-slim",

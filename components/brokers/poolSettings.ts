@@ -1,6 +1,7 @@
 /** The settings of broker pools, which are the entries of `kafka.pools`. */
 
 import * as z from "zod";
+import { markRestartOnly } from "../shared/settings/restartOnly.ts";
 import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import {
   classNameSchema,
@@ -45,22 +46,31 @@ const pool = z.strictObject({
   zone: zoneNameSchema.optional().meta({
     description: "Zone in which the pool's brokers run. It also becomes their `broker.rack`. Default: any zone",
   }),
-  resources: z.strictObject({ requests: requests.partial().optional(), limits: limits.optional() }).optional().meta({
-    description: "CPU and memory of each broker in the pool. Default: `kafka.resources`, for each value that you omit",
-  }),
-  heap: heapSizeSchema.optional().meta({
-    description:
-      "Size of each broker's JVM heap. Default: half of the pool's memory request, up to `6g`, or `kafka.heap` if the pool sets no request",
-  }),
+  resources: markRestartOnly(
+    z.strictObject({ requests: requests.partial().optional(), limits: limits.optional() }).optional().meta({
+      description:
+        "CPU and memory of each broker in the pool. Default: `kafka.resources`, for each value that you omit",
+    }),
+  ),
+  heap: markRestartOnly(
+    heapSizeSchema.optional().meta({
+      description:
+        "Size of each broker's JVM heap. Default: half of the pool's memory request, up to `6g`, or `kafka.heap` if the pool sets no request",
+    }),
+  ),
   storage: storage.optional().meta({ description: "Volumes of the pool's brokers" }),
-  nodeSelector: labelsSchema.optional().meta({
-    description:
-      "Labels that a Kubernetes node must have to run the pool's brokers. They replace the default instead of adding to it. Default: `scheduling.nodeSelector`",
-  }),
-  tolerations: tolerationsSchema.optional().meta({
-    description:
-      "Tolerations of the pool's brokers. They replace the default instead of adding to it. Default: `scheduling.tolerations`",
-  }),
+  nodeSelector: markRestartOnly(
+    labelsSchema.optional().meta({
+      description:
+        "Labels that a Kubernetes node must have to run the pool's brokers. They replace the default instead of adding to it. Default: `scheduling.nodeSelector`",
+    }),
+  ),
+  tolerations: markRestartOnly(
+    tolerationsSchema.optional().meta({
+      description:
+        "Tolerations of the pool's brokers. They replace the default instead of adding to it. Default: `scheduling.tolerations`",
+    }),
+  ),
 });
 
 /**

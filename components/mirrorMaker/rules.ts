@@ -2,7 +2,7 @@
 
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatRedacted } from "../../kafka/values/redaction.ts";
-import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { findKafkaVersionInfo } from "../../kafka/versions.ts";
 import { splitPatternList } from "../connect/config/patternLists.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
@@ -205,8 +205,8 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
       "A topic that you replicate should not have a name that MirrorMaker excludes or changes, for example the name of an internal topic.",
     check: (stack) => {
       const { mirrorMaker, kafka } = stack;
-      if (!mirrorMaker.enabled) return [];
-      const version = requireKafkaVersionInfo(kafka.version);
+      const version = findKafkaVersionInfo(kafka.version);
+      if (!mirrorMaker.enabled || version === undefined) return [];
       const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         const path = mirrorTopicsSettingPath(alias, cluster);
         const declared = isMirrorTarget(cluster) || isFailoverSource(cluster);

@@ -1,6 +1,7 @@
 /** The settings schema for metrics, alerts and dashboards. */
 
 import * as z from "zod";
+import { markRestartOnly } from "../shared/settings/restartOnly.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import { durationSchema, imageSchema, labelsSchema, resourcesSchema } from "../shared/settings/values.ts";
 import { alertSettingsShape } from "./alerts/settings.ts";
@@ -39,23 +40,27 @@ export const monitoringSettings = defineSettingsSection({
     }),
     interval: durationSchema.meta({ description: "How often Prometheus scrapes the metrics" }),
     nodes: z.strictObject({
-      exporter: z.enum(["reporter", "jmx"]).meta({
-        description:
-          "How brokers and controllers expose their metrics. `reporter` uses the platform's built-in metrics reporter, and `jmx` uses the Prometheus JMX exporter",
-      }),
+      exporter: markRestartOnly(
+        z.enum(["reporter", "jmx"]).meta({
+          description:
+            "How brokers and controllers expose their metrics. `reporter` uses the platform's built-in metrics reporter, and `jmx` uses the Prometheus JMX exporter",
+        }),
+      ),
       include: z.array(regexSetting("kafka_log_log_size")).meta({
         description:
           "Additional metrics to expose, as regular expressions that match metric names. With `exporter: jmx`, list MBean names instead. Changes take effect without a restart",
       }),
-      jmx: z.strictObject({
-        image: imageSchema.nullable().meta({
-          description:
-            "Container image that contains the Java agent of the JMX exporter. It is used only with `exporter: jmx`",
+      jmx: markRestartOnly(
+        z.strictObject({
+          image: imageSchema.nullable().meta({
+            description:
+              "Container image that contains the Java agent of the JMX exporter. It is used only with `exporter: jmx`",
+          }),
+          jar: z.string().meta({
+            description: `Path of the Java agent's jar in that image. For releases 1.5 and 1.6 of koperator's image, the default is \`${KOPERATOR_JMX.jar}\``,
+          }),
         }),
-        jar: z.string().meta({
-          description: `Path of the Java agent's jar in that image. For releases 1.5 and 1.6 of koperator's image, the default is \`${KOPERATOR_JMX.jar}\``,
-        }),
-      }),
+      ),
     }),
     exporter: z
       .strictObject({

@@ -4,6 +4,7 @@ import * as z from "zod";
 import { defaultHeapSize } from "../../kafka/sizing.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import { inImageRegistry } from "../shared/settings/imageRegistry.ts";
+import { markRestartOnly } from "../shared/settings/restartOnly.ts";
 import { defineSettingsSection } from "../shared/settings/section.ts";
 import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import {
@@ -24,9 +25,11 @@ export const zookeeperSettings = defineSettingsSection({
       description: "Container image of ZooKeeper. If you omit it, the official image for `zookeeper.version` is used",
     }),
     replicas: markSharedByNodes(countSchema.meta({ description: "Number of ZooKeeper servers, which must be odd" })),
-    heap: heapSizeSchema
-      .optional()
-      .meta({ description: "Size of each server's JVM heap. Default: half of the memory request, up to `6g`" }),
+    heap: markRestartOnly(
+      heapSizeSchema
+        .optional()
+        .meta({ description: "Size of each server's JVM heap. Default: half of the memory request, up to `6g`" }),
+    ),
     chroot: z
       .string()
       .regex(/^(?:\/[A-Za-z0-9._-]+)+$/, "expected a path such as /kafka")
@@ -35,7 +38,7 @@ export const zookeeperSettings = defineSettingsSection({
         description:
           "Path in ZooKeeper under which Kafka stores its metadata, for example `/kafka`. If null, Kafka uses the root",
       }),
-    resources: resourcesSchema.meta({ description: "CPU and memory of each ZooKeeper server" }),
+    resources: markRestartOnly(resourcesSchema.meta({ description: "CPU and memory of each ZooKeeper server" })),
     storage: nodeStorageSchema.extend({
       logs: nodeStorageSchema.shape.logs.meta({
         description:

@@ -8,6 +8,7 @@ import { formatObjectLabel } from "./objectChanges.ts";
 import { parseRemovalWarnings } from "./releasedResults.ts";
 
 export const LOST_DATA_TITLE = "Data that is lost";
+const HELD_LOSSES_TITLE = "Data that is lost in the maintenance window";
 
 export interface Losses extends RemovalLines {
   /** Whether `lostData` has any line. People must confirm such a plan by typing the stack's name. */
@@ -26,11 +27,25 @@ export function losses({ steps, warnings, platformPlans }: Plan): Losses {
   return { losesData: lostData.length > 0, ...notices, lostData };
 }
 
+/**
+ * Returns the losses that somebody must confirm with this plan. They include the losses that wait for a maintenance window,
+ * so that the deployment in the window needs no second confirmation.
+ */
+export function listUnconfirmedLosses(plan: Plan): readonly string[] {
+  if (plan.platformPlans === undefined) return losses(plan).lostData;
+  const ofPlatforms = plan.platformPlans.flatMap(({ losses: now, held, confirmedLosses }) => {
+    const confirmed = new Set(confirmedLosses);
+    return [...now.map(({ line }) => line), ...(held?.losses ?? [])].filter((line) => !confirmed.has(line));
+  });
+  return [...ofPlatforms, ...losesData(plan.steps).map(describeLossStep)];
+}
+
 /** Returns the sections about losses that a plan begins with. Empty sections are omitted. */
 export function planDataLossSections(plan: Plan): { readonly title: string; readonly lines: readonly string[] }[] {
   const { lostData, revokedAccess, disabledSafeguards } = losses(plan);
   return [
     { title: LOST_DATA_TITLE, lines: lostData },
+    { title: HELD_LOSSES_TITLE, lines: plan.platformPlans?.flatMap(({ held }) => held?.losses ?? []) ?? [] },
     { title: "Access that is revoked", lines: revokedAccess },
     { title: "Safeguards that are switched off", lines: disabledSafeguards },
   ].filter(({ lines }) => lines.length > 0);

@@ -11,7 +11,7 @@ type PlanFields = Pick<
 /** @param platformPlans undefined if the program of a deployment without a preview has not handed over its plans */
 export function toPlanFields(platformPlans: readonly PlatformPlan[] | undefined, isPreview: boolean): PlanFields {
   const previewed = (isPreview && platformPlans) || [];
-  const pending = platformPlans?.flatMap(({ held = [] }) => held) ?? [];
+  const pending = platformPlans?.flatMap(({ held }) => held?.lines ?? []) ?? [];
   return {
     ...(platformPlans && { platformPlans }),
     restartPlan: previewed.flatMap(({ restarts }) => formatRestarts(restarts)),

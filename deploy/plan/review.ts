@@ -5,7 +5,7 @@
 import type { Affected } from "../affected/result.ts";
 import { RefusedByRuleError } from "../engine/errors.ts";
 import { type DeployOptions, preview } from "../engine/operations.ts";
-import { losses } from "./notices.ts";
+import { listUnconfirmedLosses, losses } from "./notices.ts";
 import { type PlanPart, planParts, problemParts } from "./planParts.ts";
 import { isComponentStep } from "./progress.ts";
 
@@ -18,7 +18,10 @@ export interface Review {
   readonly affected?: Affected | undefined;
   /** The value to pass to `up({ approved })`. It is absent if the settings were refused. */
   readonly fingerprint?: string | undefined;
-  /** Whether the plan deletes records or resources that hold data. For such resources, `up` needs `dataLoss: "allow"`. */
+  /**
+   * Whether the plan deletes records or resources that hold data, at once or in a maintenance window. For such resources,
+   * `up` needs `dataLoss: "allow"`.
+   */
   readonly losesData: boolean;
   /** The total number of steps, which `Progress.done` counts towards. */
   readonly steps: number;
@@ -34,7 +37,7 @@ export async function review(stack: string, options: DeployOptions = {}): Promis
       parts: planParts(plan),
       ...(plan.affected ? { affected: plan.affected } : {}),
       fingerprint: plan.fingerprint,
-      losesData: losses(plan).losesData,
+      losesData: losses(plan).losesData || listUnconfirmedLosses(plan).length > 0,
       steps: plan.steps.filter((step) => !isComponentStep(step)).length,
     };
   } catch (error) {

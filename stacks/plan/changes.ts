@@ -1,4 +1,5 @@
 /** Works out the parts of a plan that follow from the previous deployment and the new settings. */
+import { createHash } from "node:crypto";
 import type { Settings } from "../../components/settings.ts";
 import { shortDigest } from "../../components/shared/digest.ts";
 import { getAtPath, parseSettingPath } from "../../components/shared/settings/path.ts";
@@ -8,9 +9,10 @@ import {
   addSettingsMissingFromState,
   displaySettingValue,
   flattenAppliedSettings,
+  formatAppliedValues,
   restoreAppliedSettings,
 } from "../state/appliedSettings.ts";
-import { withUnmanagedTopics } from "../state/history.ts";
+import { interruptedDeploymentSettings, withUnmanagedTopics } from "../state/history.ts";
 import { formatCertificateRestarts } from "../state/indirectRestarts/certificates.ts";
 import { formatKsqldbMove } from "../state/indirectRestarts/ksqldb.ts";
 import { planPodChangesWithHistory } from "../state/interruptedPods.ts";
@@ -81,13 +83,28 @@ function listChangedSettings(applied: AppliedSettingsByPath, settings: Settings,
 /**
  * The parts of the state that come from providers are left out, because a deployment that refreshes first sees newer
  * values than its preview did.
+ * @param settings the settings that are deployed, followed by those of the stack file if a change waits
  * @param platforms the named platforms in the state, if the deployment would delete them
  */
 export const digestPlanBasis = (
   previous: PreviousUpdate,
-  settings: Settings,
+  settings: readonly Settings[],
   platforms: readonly string[] = [],
 ): PlatformPlan["basis"] => ({
   state: shortDigest({ ...previous, drawn: undefined, deployed: undefined, platforms }),
-  settings: shortDigest([flattenAppliedSettings(settings), settings.kubernetes]),
+  settings: shortDigest(settings.map((each) => [flattenAppliedSettings(each), each.kubernetes])),
 });
+
+/**
+ * See {@link PlatformPlan.change}. An approval rests on this digest, so it is too long to be forged. An unfinished
+ * deployment of the same settings does not count, so that the approval also covers a second attempt.
+ */
+export function digestChange(previous: PreviousUpdate, settings: Settings, losses: readonly string[]): string {
+  const next = formatAppliedValues(flattenAppliedSettings(settings));
+  const others = interruptedDeploymentSettings(previous)
+    .map(formatAppliedValues)
+    .filter((values) => values !== next);
+  return createHash("sha256")
+    .update(JSON.stringify([formatAppliedValues(previous.applied ?? {}), others, next, losses.toSorted()]))
+    .digest("base64url");
+}

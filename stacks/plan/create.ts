@@ -1,16 +1,15 @@
 /** Assembles a platform's plan from the results of the checks, and publishes it. */
 import * as pulumi from "@pulumi/pulumi";
-import type { Settings } from "../../components/settings.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { DeploymentSettings } from "../deploymentSettings.ts";
-import type { HeldDeployment } from "../maintenance/hold.ts";
+import type { WindowDecision } from "../maintenance/hold.ts";
 import { doubtsCluster } from "../ownership/deployment.ts";
 import type { RolledOutTemplates } from "../state/livePods/sets.ts";
 import { formatDownPodWarnings } from "../state/livePods/warnings.ts";
 import type { ManualChanges } from "../state/manualChanges.ts";
 import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
 import type { PreviousUpdate, RolloutRecord, StoredPlatform } from "../state/read.ts";
-import { digestPlanBasis, planChanges } from "./changes.ts";
+import { digestChange, digestPlanBasis, planChanges } from "./changes.ts";
 import { assertKeepsToPlan } from "./confirmed.ts";
 import { type PlanRequest, writePlanReport } from "./handover.ts";
 import { formatPlanWarnings } from "./text.ts";
@@ -19,7 +18,7 @@ import type { PlatformPlan, Removals } from "./types.ts";
 interface PlanSources {
   readonly previous: PreviousUpdate;
   readonly loaded: DeploymentSettings;
-  readonly held: HeldDeployment | undefined;
+  readonly decision: WindowDecision;
   readonly removals: Removals;
   readonly rollout: RolloutRecord;
   readonly live: readonly LiveKubernetesObject[];
@@ -31,19 +30,23 @@ interface PlanSources {
 }
 
 export function createPlan(sources: PlanSources): PlatformPlan {
-  const { previous, loaded, held, removals, rollout, live, rolledOut, manualChanges, warnings } = sources;
-  const settings: Settings = held?.settings ?? loaded.settings;
+  const { previous, loaded, decision, removals, rollout, live, rolledOut, manualChanges, warnings } = sources;
+  const { settings, waiting } = decision;
+  const basisSettings = waiting ? [settings, loaded.settings] : [loaded.beforeChoices ?? settings];
+  const lostData = removals.losses.map(({ line }) => line);
   const deletedPlatforms = sources.storedPlatforms.flatMap(({ name }) => name ?? []).sort();
   // Only an explicit refresh may rebuild a platform that is gone, because it may run in another cluster or need a recovery.
   const isPlatformFound = !warnings.some(doubtsCluster) && live.some(({ kind }) => kind === "Service");
   return {
     ...(previous.name !== undefined && { name: previous.name }),
-    basis: digestPlanBasis(previous, loaded.beforeChoices ?? settings, deletedPlatforms),
+    basis: digestPlanBasis(previous, basisSettings, deletedPlatforms),
+    change: digestChange(previous, settings, lostData),
     ...removals,
-    ...planChanges(previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
+    ...planChanges(decision.previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
     manualChanges: manualChanges.changes,
     missingObjects: isPlatformFound ? manualChanges.missingObjects : [],
-    ...(held && { held: held.pending }),
+    ...(waiting && { held: waiting.change }),
+    ...(previous.heldLosses && { confirmedLosses: previous.heldLosses }),
     volumes: loaded.identity.volumePlan,
     downPods: formatDownPodWarnings(previous, settings, live),
     warnings,

@@ -51,18 +51,33 @@ export interface ChangedSetting {
   readonly after: string;
 }
 
+/** A change that waits for a maintenance window. */
+export interface HeldChange {
+  /** The description for people. The first line says until when the change waits. */
+  readonly lines: readonly string[];
+  /** The names of the StatefulSets whose pods restart in the window. */
+  readonly nodeSets: readonly string[];
+  /** The lines of the losses in the window. They must be confirmed together with this plan. */
+  readonly losses: readonly string[];
+  /** The value that {@link PlatformPlan.change} will have in the window, if nothing else is deployed until then. */
+  readonly change: string;
+}
+
 export interface PlatformPlan extends Removals {
   /** The name of the platform, if it has one. */
   readonly name?: string;
   /** Digests of what the plan was made from. A deployment that follows the plan must find the same. */
   readonly basis: { readonly state: string; readonly settings: string };
+  /** A digest of the settings before and after the deployment, and of its losses. It recognises a change that has waited. */
+  readonly change: string;
   readonly restarts: Restarts;
   /** The deployment undoes such a change if it updates the object. */
   readonly manualChanges: readonly ManualChange[];
   /** The objects that the state contains and the cluster lacks. The deploy library refreshes in order to recreate them. */
   readonly missingObjects: readonly ObjectReference[];
-  /** Describes the change that waits for a maintenance window, if there is one. The first line says until when. */
-  readonly held?: readonly string[];
+  readonly held?: HeldChange;
+  /** The lines of the losses that were confirmed with the last deployment, which held them for a maintenance window. */
+  readonly confirmedLosses?: readonly string[];
   readonly settings: readonly ChangedSetting[];
   /** These three lists describe the changes to topics, users and existing volumes, one line each. */
   readonly topics: readonly string[];

@@ -2,7 +2,7 @@
 
 import { POOL_LAYOUT_RULES } from "../../components/brokers/rules/pools.ts";
 import { itemCountFindings, itemCountRule, SIZE_LIMIT_RULES } from "../../components/brokers/rules/sizeLimits.ts";
-import type { SettingsInput } from "../../components/schema.ts";
+import type { ParsedSettings, SettingsInput } from "../../components/schema.ts";
 import { type Settings, settingsToJsonObject } from "../../components/settings.ts";
 import {
   formatSettingPath,
@@ -39,6 +39,8 @@ export interface LoadSettingsOptions {
   readonly schemaFiles?: typeof loadSchemas;
 }
 
+export type ParsedSettingsEdit = (parsed: JsonObject) => JsonObject;
+
 export interface LoadedSettings {
   /** The resolved settings, deeply frozen. */
   readonly settings: Settings;
@@ -48,8 +50,13 @@ export interface LoadedSettings {
    * computed on access.
    */
   readonly provenance: ReadonlyMap<string, string>;
-  /** Runs the rules on settings that were derived from these, and returns their problems. */
-  readonly checkVariant: (variant: Settings) => readonly SettingsProblem[];
+  /** Edits the parsed settings, and then derives their defaults again. It runs no rule. */
+  readonly resolveVariant: (edit: ParsedSettingsEdit) => Settings;
+  /**
+   * Runs the rules on settings that were derived from these, and returns their problems.
+   * @param edit is needed because some rules read the parsed settings
+   */
+  readonly checkVariant: (variant: Settings, edit?: ParsedSettingsEdit) => readonly SettingsProblem[];
 }
 
 /** These rules would mislead if the schema has rejected a pool, because they would not count its brokers. */
@@ -73,9 +80,9 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
     parseSettingsLayers(buildSettingsLayers(stackFile, options.set)),
     options.teamFiles,
   );
-  const settings = deepFreeze(
-    withoutExpiredOverrides(resolveSettings(parsed, declared, options.schemaFiles), options.today),
-  );
+  const resolve = (values: ParsedSettings, schemaFiles = options.schemaFiles): Settings =>
+    deepFreeze(withoutExpiredOverrides(resolveSettings(values, declared, schemaFiles), options.today));
+  const settings = resolve(parsed);
   let applied: Settings | undefined;
   const running = () => (applied ??= options.running?.(settings));
   const context = { parsed, today: options.today, running, ...layerLookups(layers) };
@@ -111,7 +118,9 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   return {
     settings,
     warnings: allProblems,
-    checkVariant: (variant) => checkSettingsRules(variant, context),
+    checkVariant: (variant, edit) =>
+      checkSettingsRules(variant, { ...context, parsed: (edit?.(parsed) ?? parsed) as ParsedSettings }),
+    resolveVariant: (edit) => resolve(edit(parsed) as ParsedSettings, () => settings.schemaRegistry.schemas),
     get provenance() {
       return resolvedProvenance(settings, layerNamesByPath(tree, layers));
     },

@@ -4,6 +4,7 @@
 import * as z from "zod";
 import { SettingsSchema } from "../../components/schema.ts";
 import { getAtPath, parseSettingPath, type SettingPathSegment } from "../../components/shared/settings/path.ts";
+import { RESTART_ONLY_SETTINGS_REGISTRY } from "../../components/shared/settings/restartOnly.ts";
 import { NODE_SHARED_SETTINGS_REGISTRY } from "../../components/shared/settings/sharedByNodes.ts";
 
 /** Returns the sorted keys that the schema allows at a path. The list is empty for a map with free-form keys. */
@@ -59,6 +60,25 @@ export function isSharedByNodes(path: string, value: string): boolean {
       (schema) => NODE_SHARED_SETTINGS_REGISTRY.has(schema),
     );
     return mark !== undefined && (NODE_SHARED_SETTINGS_REGISTRY.get(mark)?.only ?? value) === value;
+  });
+}
+
+/**
+ * Whether a path is at or below a setting that the schema marks with `markRestartOnly`.
+ * @param isUnchanged whether another setting keeps its value in the same change. By default every setting does.
+ */
+export function isRestartOnly(
+  path: readonly string[],
+  isUnchanged: (other: readonly string[]) => boolean = () => true,
+): boolean {
+  return path.some((_, index) => {
+    const marked = withWrappedSchemas(path.slice(0, index + 1).reduce<unknown>(childSchema, SettingsSchema)).find(
+      (schema) => RESTART_ONLY_SETTINGS_REGISTRY.has(schema),
+    );
+    if (marked === undefined) return false;
+    const { keys, whileUnchanged } = RESTART_ONLY_SETTINGS_REGISTRY.get(marked) ?? {};
+    const key = path[index + 1];
+    return (!keys || (key !== undefined && keys(key))) && (!whileUnchanged || isUnchanged(whileUnchanged));
   });
 }
 

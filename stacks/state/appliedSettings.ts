@@ -5,7 +5,7 @@
  */
 
 import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
-import { type Settings, settingsToJsonObject, type TopicSettings } from "../../components/settings.ts";
+import { type Settings, settingsFromJsonObject, settingsToJsonObject } from "../../components/settings.ts";
 import { shortDigest } from "../../components/shared/digest.ts";
 import { memoize } from "../../components/shared/memoize.ts";
 import {
@@ -116,12 +116,7 @@ export function toAppliedSettings(values: AppliedSettingsByPath): AppliedSetting
       throw new Error(`${JSON.stringify(path)}, which does not have the form "path = JSON value"`);
     setAtPath(tree, parseSettingPath(path), JSON.parse(value) as unknown);
   }
-  const topics = tree["topics"] as JsonObject;
-  const items = Object.entries(topics["items"] as JsonObject).map(([name, topic]) => ({
-    name,
-    ...(topic as Omit<TopicSettings, "name">),
-  }));
-  return { ...tree, topics: { ...topics, items } } as unknown as AppliedSettings;
+  return settingsFromJsonObject(tree);
 }
 
 /**

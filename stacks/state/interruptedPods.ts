@@ -22,12 +22,14 @@ import { type PodSetChange, planPodChanges } from "./restartPlan.ts";
  * Whether `found` already contains the change from `before` to `after`. Only the fields that change are compared,
  * because the API server adds defaults to `found`.
  */
-function hasChange(found: unknown, before: unknown, after: unknown): boolean {
+export function hasTemplateChange(found: unknown, before: unknown, after: unknown, name = ""): boolean {
   if (after instanceof DeferredValue) return true;
-  if (!isNested(after)) return before === after || found === after;
+  // The API server rewrites quantities, for example 1024Mi as 1Gi.
+  if (!isNested(after))
+    return before === after || found === after || (Boolean(after) && containsValue(found, after, name));
   const [foundChildren, beforeChildren] = [isNested(found) ? found : {}, isNested(before) ? before : {}];
   return Object.keys({ ...beforeChildren, ...after }).every((key) =>
-    hasChange(foundChildren[key], beforeChildren[key], after[key]),
+    hasTemplateChange(foundChildren[key], beforeChildren[key], after[key], key),
   );
 }
 
@@ -45,7 +47,7 @@ function runsTemplate(
   return alternatives.every((other) =>
     other === undefined
       ? containsValue(found, wanted) && !hasExtraValue(found, wanted)
-      : hasChange(found, other, wanted),
+      : hasTemplateChange(found, other, wanted),
   );
 }
 

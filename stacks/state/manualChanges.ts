@@ -53,6 +53,8 @@ export interface EngineView {
   /** The objects in Pulumi's state. */
   readonly stored?: readonly LiveKubernetesObject[];
   readonly rolledOut?: RolledOutTemplates;
+  /** The StatefulSets whose new pod template waits for a maintenance window. */
+  readonly waitingSets?: readonly string[] | undefined;
 }
 
 const NO_MANUAL_CHANGES: ManualChanges = {
@@ -71,7 +73,7 @@ export async function findManualChanges(
   previous: PreviousUpdate,
   settings: Settings,
   list: LiveObjectLookup,
-  { stored = [], rolledOut }: EngineView = {},
+  { stored = [], rolledOut, waitingSets = [] }: EngineView = {},
 ): Promise<ManualChanges> {
   if (previous.applied === undefined) return NO_MANUAL_CHANGES;
   const desired = listDesiredObjects(settings);
@@ -96,7 +98,9 @@ export async function findManualChanges(
     const nodeSet = nodeSets.find((set) => kind === "StatefulSet" && set.name === name);
     const isTemplateApplied = templateChanges.some((set) => set.name === nodeSet?.name && !set.restart);
     const conflicts = findConflicts(object, { isTemplateApplied, isInterrupted: wasInterrupted });
-    const outcome: ManualChangeOutcome = nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : "deferred";
+    const withoutRestart = waitingSets.includes(name) ? "waiting" : "deferred";
+    const outcome: ManualChangeOutcome =
+      nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : withoutRestart;
     const sizeOutcome = extra.has(name) ? "drained" : stopped.some((set) => set.name === name) ? "started" : outcome;
     for (const conflict of conflicts) {
       const isNodeCount = kind === "StatefulSet" && conflict.path === "spec.replicas";

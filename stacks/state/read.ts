@@ -100,6 +100,8 @@ export interface FinishedUpdateRecord {
   readonly podTemplates: PodTemplateDigests;
   /** The id of the approvals in the rollout record, if it has any. */
   readonly usedApprovals?: string;
+  /** The lines of the losses that wait for a maintenance window, if there are any. The deployment's plan listed them. */
+  readonly heldLosses?: readonly string[];
 }
 
 /**
@@ -125,6 +127,10 @@ export interface PreviousUpdate extends PlanOutputs {
   readonly clusterId?: string;
   /** See {@link FinishedUpdateRecord.usedApprovals}. */
   readonly usedApprovals?: string | undefined;
+  /** See {@link FinishedUpdateRecord.heldLosses}. */
+  readonly heldLosses?: readonly string[] | undefined;
+  /** The output `pending`. It is text for people, so only a warning may depend on it. */
+  readonly pending?: readonly string[];
   readonly drawn?: GeneratedState;
   readonly deployed?: DeployedObjects;
 }
@@ -144,6 +150,7 @@ const NONE_FINISHED = 0;
 
 interface StoredOutputs extends PlanOutputs {
   readonly clusterId?: string;
+  readonly pending?: readonly string[];
   readonly appliedShape?: string;
   readonly podTemplates?: PodTemplateDigests;
   readonly stepsFinished?: RolloutProgress;
@@ -223,6 +230,7 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
     ...(typeof clusterId === "string" && { clusterId }),
     applied,
     usedApprovals: finished?.usedApprovals,
+    heldLosses: finished?.heldLosses,
     podTemplates: finished?.podTemplates ?? podTemplates,
     deployed: extractDeployedObjects(resources, location.urnStart, resourceNamePrefix(location.name)),
     drawn: {

@@ -58,6 +58,7 @@ export interface CompletionOutputs {
  * Records that the deployment has finished.
  * @param rolloutStash the result of {@link writeRolloutRecord}
  * @param dependencies the resources that must be ready first, together with their own dependencies
+ * @param heldLosses see {@link FinishedUpdateRecord.heldLosses}
  */
 export function writeFinishedUpdateRecord(
   record: RolloutRecord,
@@ -65,6 +66,7 @@ export function writeFinishedUpdateRecord(
   rolloutStash: pulumi.Stash,
   dependencies: readonly pulumi.Resource[],
   scope: ResourceScope,
+  heldLosses: readonly string[] = [],
 ): CompletionOutputs {
   const { number } = record;
   const isRecorded = pulumi.output(rolloutStash.input).apply((stored: RolloutRecord) => stored.number === number);
@@ -74,6 +76,7 @@ export function writeFinishedUpdateRecord(
     settings: flattenAppliedSettings(settings),
     podTemplates: podTemplateDigests(settings),
     ...(record.approvals?.id !== undefined && { usedApprovals: record.approvals.id }),
+    ...(heldLosses.length > 0 && { heldLosses }),
   } as const;
   const isApplied = stashAfterDeploymentCompletes(finished satisfies FinishedUpdateRecord, dependencies, scope);
   // Waiting for both Stashes here delays all of the stack's outputs until the deployment has finished, because Pulumi

@@ -1,72 +1,187 @@
-/** Checks on three brokers under load that a restart waits for its maintenance window, while a new topic does not. */
+/**
+ * Checks on three brokers that a restart waits for its maintenance window and delays nothing else. The stack and its pending
+ * change come from release 0.6.0. The tests build on each other.
+ */
 import assert from "node:assert/strict";
-import type { V1ConfigMap } from "@kubernetes/client-node";
+import { setTimeout as sleep } from "node:timers/promises";
+import { AppsV1Api, PatchStrategy, setHeaderOptions, type V1ConfigMap } from "@kubernetes/client-node";
 import { WEEKDAYS } from "../../components/maintenance/windows.ts";
 import { PAUSE_CONFIG_MAP_NAME, PAUSE_REASON_KEY } from "../../components/repair/names.ts";
 import { restartJobName } from "../../components/rollout/names.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { RefusedByRuleError, ResourceFailedError } from "../../deploy/index.ts";
-import { deepMergeSettings } from "../../stacks/settings/merge.ts";
+import { listUnconfirmedLosses } from "../../deploy/plan/notices.ts";
+import { topicNames } from "../support/clients/kafkaAdmin.ts";
+import { loadRoles } from "../support/clients/load.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { listRestartsInLog, trackStoppedPods } from "../support/cluster/restarts.ts";
-import { BROKER_PODS, runUnderLoad, THREE_BROKERS } from "../support/cluster/threeBrokers.ts";
+import { BROKER_PODS, LOAD_TOPIC, runUnderLoad, THREE_BROKERS } from "../support/cluster/threeBrokers.ts";
+import { checkOutRelease } from "../support/engine/released.ts";
 
-const TODAY = new Date().getUTCDay();
-/** Whole days keep the windows' state fixed, at whatever time the test runs. */
-const windowOn = (...daysFromNow: number[]): SettingsInput => {
-  const days = WEEKDAYS.filter((_, day) => daysFromNow.includes((day - TODAY + 7) % 7));
-  return { maintenance: { timeZone: "UTC", windows: [{ days, from: "00:00", to: "00:00" }] } };
-};
-const [CLOSED, OPEN] = [windowOn(3), windowOn(0, 1)];
-const CHANGE: SettingsInput = { kafka: { heap: "256m" }, topics: { items: { refunds: { partitions: 1 } } } };
-/** The registry is a closed port on loopback, so the preflight fails. */
-const BROKEN = deepMergeSettings(CHANGE, { kafka: { image: "127.0.0.1:1/apache/kafak:4.3.2" } });
+const RELEASE = "b945fad7";
+const MINUTE = 60_000;
+const DAY = 24 * 60 * MINUTE;
+
+/** Returns a window that opens at the full minute before the time, and stays open for a day. */
+function windowAt(time: number): SettingsInput {
+  const start = new Date(time);
+  const from = start.toISOString().slice(11, 16);
+  const days = WEEKDAYS.filter((_, day) => day === start.getUTCDay());
+  return { maintenance: { timeZone: "UTC", windows: [{ days, from, to: from }] } };
+}
+const CLOSED = windowAt(Date.now() + 3 * DAY);
+const USER = { roles: loadRoles(LOAD_TOPIC) };
+const isRefusedBy = (expected: string) => (error: unknown) =>
+  error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === expected);
 
 describe("maintenance windows", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
+  let listStopped: () => Promise<string[]>;
 
   before(async () => {
     platform = await PlatformUnderTest.open("window", { ...THREE_BROKERS, ...CLOSED });
-    await platform.up();
+    platform.keep({
+      kafka: { storage: { class: "gp3", data: "2Gi" } },
+      security: { mode: "scram" },
+      users: { items: { app: USER, partner: USER, billing: USER } },
+    });
+    const release = await checkOutRelease(RELEASE);
+    try {
+      await platform.up({}, {}, release.deploy);
+      platform.keep({ kafka: { heap: "256m", storage: { data: "3Gi" } } });
+      assert.match((await platform.up({}, {}, release.deploy)).pending?.join() ?? "", /kafka\.storage\.data/);
+    } finally {
+      release.remove();
+    }
+    listStopped = await trackStoppedPods(platform.pods);
   });
   after(() => platform.close());
 
-  it("hold a restart but not a topic, hold it again after a failed preflight, and then restart each broker once", () =>
-    runUnderLoad(platform, {}, async () => {
-      const listStopped = await trackStoppedPods(platform.pods);
-      const { pending = [] } = await platform.up(CHANGE);
-      assert.match(pending.join("\n"), /^waiting for the maintenance window on .* 00:00 \(UTC\)[^]*kafka\.heap/);
-      assert.match((await platform.pods.jobLog("kafka-topics-init")).log, /create +refunds/);
-      const again = await platform.preview(CHANGE);
-      assert.deepEqual([again.isUpToDate, again.pending, await listStopped()], [true, pending, []]);
+  const login = (user: string) => platform.login(`kafka-client-${user}`);
+  async function describeBroker(name: string): Promise<string> {
+    const [kafka] = (await platform.pods.get(name)).spec?.containers ?? [];
+    const heap = kafka?.env?.find((variable) => variable.name === "KAFKA_HEAP_OPTS")?.value;
+    return `${/-Xmx\w+/.exec(heap ?? "")?.[0]} ${kafka?.resources?.limits?.["memory"]}`;
+  }
+  async function replacePod(name: string, remove: () => Promise<void>): Promise<void> {
+    const uid = (await platform.pods.get(name)).metadata?.uid;
+    await remove();
+    await pollUntil(`${name} is another pod`, 300, async () =>
+      (await platform.pods.list("kafka")).some(({ metadata }) => metadata?.name === name && metadata.uid !== uid),
+    );
+    await platform.pods.untilReady("kafka", 3, 300);
+  }
 
-      await assert.rejects(
-        platform.up({ ...BROKEN, ...OPEN }),
-        (error) => error instanceof ResourceFailedError && error.message.includes("kafka.image: found"),
-      );
-      assert.match((await platform.up(BROKEN)).pending?.join("\n") ?? "", /kafak/);
-      assert.deepEqual(await listStopped(), []);
+  it("keep a heap of 0.6.0 waiting, and announce and expand the volumes that waited with it", async () => {
+    const plan = await platform.preview();
+    assert.match(plan.warnings.map(({ text }) => text).join("\n"), /\[pending-change-deployed\] kafka\.storage\.data/);
+    const { pending = [] } = await platform.up({}, { plan, dataLoss: "allow" });
+    assert.match(
+      pending.join("\n"),
+      /^waiting for the maintenance window on .*\(UTC\)\n.*\n {2}kafka\.heap: .*"256m"$/,
+    );
+    const { items } = await platform.pods.core.listNamespacedPersistentVolumeClaim({
+      namespace: platform.stack.namespace,
+    });
+    const claims = items.filter(({ metadata }) => /^data-kafka-\d$/.test(metadata?.name ?? ""));
+    assert.deepEqual(
+      claims.map(({ spec }) => spec?.resources?.requests?.["storage"]),
+      ["3Gi", "3Gi", "3Gi"],
+    );
+    const again = await platform.preview();
+    assert.deepEqual([again.isUpToDate, again.pending, await listStopped()], [true, pending, []]);
+  });
 
-      const { outputs } = await platform.up({ ...CHANGE, ...OPEN });
-      const { log } = await platform.pods.jobLog(restartJobName("brokers"));
-      assert.deepEqual([listRestartsInLog(log).sort(), await listStopped()], [BROKER_PODS, BROKER_PODS]);
-      assert.equal(outputs["pending"], undefined);
-    }));
+  it("let a user be locked and a password be rotated while the heap waits", async () => {
+    const [partner, oldLogin] = [await login("partner"), await login("billing")];
+    assert.deepEqual(await topicNames(partner), [LOAD_TOPIC]);
+    platform.keep({ users: { items: { partner: { state: "locked" } } } });
+    platform.configure();
+    const rotation = await platform.stack.run("rotate", "user/billing", "--yes");
+    assert.equal(rotation.code, 0, rotation.output);
+    platform.keep({ users: { items: { billing: { credential: { generation: 2, keepPrevious: true } } } } });
 
-  it("are ignored with the option now, and a paused stack refuses an unattended deployment", async () => {
-    const plan = await platform.preview({ kafka: { heap: "240m" } }, { now: true });
-    assert.equal(plan.pending, undefined);
-    assert.match(plan.restartPlan.join("\n"), /kafka\.heap/);
+    const newLogin = await login("billing");
+    assert.notEqual(newLogin.sasl?.password, oldLogin.sasl?.password);
+    assert.deepEqual(await topicNames(newLogin), [LOAD_TOPIC]);
+    assert.deepEqual(await topicNames(partner).catch(() => []), []);
+    assert.match((await platform.stack.status()).pending?.lines.join() ?? "", /kafka\.heap/);
+    assert.deepEqual(await listStopped(), []);
+  });
 
+  it("bring a killed broker back with its old heap", async () => {
+    await replacePod("kafka-1", () => platform.pods.kill("kafka-1"));
+    assert.equal(await describeBroker("kafka-1"), "-Xmx224m 704Mi");
+  });
+
+  it("keep a manual fix that the stack file has too, even with a refresh", async () => {
+    const { kubeconfig, namespace } = platform.stack;
+    const apps = kubeconfig.makeApiClient(AppsV1Api);
+    const containers = [{ name: "kafka", resources: { limits: { memory: "800Mi" } } }];
+    await apps.patchNamespacedStatefulSet(
+      { namespace, name: "kafka", fieldManager: "kubectl-set", body: { spec: { template: { spec: { containers } } } } },
+      setHeaderOptions("Content-Type", PatchStrategy.StrategicMergePatch),
+    );
+    await replacePod("kafka-2", () => platform.pods.remove("kafka-2"));
+    listStopped = await trackStoppedPods(platform.pods);
+
+    platform.keep({ kafka: { resources: { limits: { memory: "800Mi" } } } });
+    const { pending = [], warnings } = await platform.up({}, { refresh: true });
+    assert.doesNotMatch([...pending, ...warnings.map(({ text }) => text)].join("\n"), /800Mi|--outdated/);
+    const { spec } = await apps.readNamespacedStatefulSet({ namespace, name: "kafka" });
+    assert.equal(spec?.template.spec?.containers[0]?.resources?.limits?.["memory"], "800Mi");
+    assert.deepEqual(await listStopped(), []);
+  });
+
+  it("hold the restart again after a preflight has failed in a window", async () => {
+    // The registry is a closed port on loopback.
+    const broken = { kafka: { image: "127.0.0.1:1/apache/kafak:4.3.2" } };
+    await assert.rejects(
+      platform.up({ ...broken, ...windowAt(Date.now()) }),
+      (error) => error instanceof ResourceFailedError && error.message.includes("kafka.image: found"),
+    );
+    assert.match((await platform.up(broken)).pending?.join("\n") ?? "", /kafak/);
+    assert.deepEqual(await listStopped(), []);
+  });
+
+  it("restart each broker once when the window opens, with the approval that was given before", async () => {
+    const opensAt = (Math.floor(Date.now() / MINUTE) + 3) * MINUTE;
+    platform.keep(windowAt(opensAt));
+    const { fingerprint: approved = "" } = await platform.preview();
+    assert.notEqual((await platform.up({}, { approved })).pending, undefined);
+    assert.deepEqual(await listStopped(), []);
+
+    await sleep(Math.max(0, opensAt - Date.now()));
+    await runUnderLoad(platform, { client: await login("app") }, async () => {
+      assert.equal((await platform.up({}, { approved })).outputs["pending"], undefined);
+    });
+    const { log } = await platform.pods.jobLog(restartJobName("brokers"));
+    assert.deepEqual([listRestartsInLog(log).sort(), await listStopped()], [BROKER_PODS, BROKER_PODS]);
+    for (const name of BROKER_PODS) assert.equal(await describeBroker(name), "-Xmx256m 800Mi");
+  });
+
+  it("ask for a loss of data when it begins to wait, and refuse to let a new topic wait with it", async () => {
+    platform.keep({ ...CLOSED, kafka: { config: { "offsets.retention.minutes": 20_160 } } });
+    platform.configure();
+    assert.equal((await platform.stack.run("up", "--yes")).code, 8);
+    const confirmed = await platform.stack.run("up", "--yes", "--allow-data-loss");
+    assert.equal(confirmed.code, 0, confirmed.output);
+    const atOnce = await platform.preview({}, { now: true });
+    assert.deepEqual([atOnce.pending, atOnce.platformPlans?.[0]?.losses.length], [undefined, 1]);
+    assert.deepEqual(listUnconfirmedLosses(atOnce), []);
+    await assert.rejects(platform.up({ topics: { items: { refunds: {} } } }), isRefusedBy("restart-outside-window"));
+  });
+
+  it("refuse an unattended deployment of a paused stack", async () => {
     const body: unknown = { metadata: { name: PAUSE_CONFIG_MAP_NAME }, data: { [PAUSE_REASON_KEY]: "a test" } };
     await platform.pods.core.createNamespacedConfigMap({
       namespace: platform.stack.namespace,
       body: body as V1ConfigMap,
     });
-    await assert.rejects(
-      platform.up({ ...CHANGE, unattended: true, deletionProtection: true }, { dataLoss: "allow" }),
-      (error) => error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === "paused"),
-    );
+    const unattended = { unattended: true, deletionProtection: true };
+    const withoutLoss = { kafka: { config: { "offsets.retention.minutes": null } } };
+    await assert.rejects(platform.up({ ...unattended, ...withoutLoss }, { dataLoss: "allow" }), isRefusedBy("paused"));
   });
 });

@@ -4,7 +4,7 @@ import type { Settings } from "../../components/settings.ts";
 import type { OperationResult } from "../../deploy/engine/results.ts";
 import { toPlanFields } from "../../deploy/plan/resultFields.ts";
 import { planLosses } from "../../stacks/approvals/plannedLosses.ts";
-import { digestPlanBasis, planChanges } from "../../stacks/plan/changes.ts";
+import { digestChange, digestPlanBasis, planChanges } from "../../stacks/plan/changes.ts";
 import { formatPlanWarnings } from "../../stacks/plan/text.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { flattenAppliedSettings } from "../../stacks/state/appliedSettings.ts";
@@ -15,7 +15,12 @@ import { settings } from "./settings/deployments.ts";
 export function planAfter(previous: PreviousUpdate, next: Settings, stackFile: object = {}): PlatformPlan {
   const { losses, revocations, safeguards } = planLosses(previous, next, false);
   return {
-    basis: digestPlanBasis(previous, next),
+    basis: digestPlanBasis(previous, [next]),
+    change: digestChange(
+      previous,
+      next,
+      losses.map(({ line }) => line),
+    ),
     losses,
     revocations,
     safeguards,

@@ -94,7 +94,11 @@ export const APPROVAL_RULES = [
   ),
   error(
     "restart-outside-window",
-    "A restart that cannot be held, for example because a new release changes the pods, must be deployed in a maintenance window or with `--now`.",
+    "A restart that [cannot be held](maintenance-windows.md#what-is-refused) must be deployed in a maintenance window or with `--now`.",
+  ),
+  warning(
+    "pending-change-deployed",
+    "If a setting was waiting for a maintenance window but needs no restart, you should check that it may take effect before the window.",
   ),
   error(
     "allow-unsafe-ends-before-window",

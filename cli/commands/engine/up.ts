@@ -18,7 +18,7 @@ import { withProgramProcess } from "../../../deploy/engine/programProcess.ts";
 import { readReconcileWarnings } from "../../../deploy/engine/reports/jobLogs.ts";
 import type { OperationResult, UpResult } from "../../../deploy/engine/results.ts";
 import { losesData } from "../../../deploy/plan/dataLoss.ts";
-import { formatPlanDataLosses, losses } from "../../../deploy/plan/notices.ts";
+import { formatPlanDataLosses, listUnconfirmedLosses, losses } from "../../../deploy/plan/notices.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../../deploy/plan/progress.ts";
 import { formatDeployClosing } from "../../../deploy/progress/closing.ts";
 import { commandSeconds } from "../../../deploy/progress/commandTime.ts";
@@ -60,7 +60,7 @@ async function previewAndConfirm(input: UpInput, { options, context }: PreparedO
   printStderr(text);
   const dangerous = losesData(plan.steps);
   if (dangerous.length > 0 && !allowsReplacement(input)) throw new DataLossError(stack, dangerous);
-  if (losses(plan).losesData) {
+  if (listUnconfirmedLosses(plan).length > 0) {
     const colors = colorsFor(stream);
     const question = `\nThis deletes data in context ${context}.`;
     // The losses are at the beginning of the plan, so they are repeated if that may have scrolled out of sight.
@@ -78,7 +78,7 @@ async function previewAndConfirm(input: UpInput, { options, context }: PreparedO
 
 /** Throws if a plan that nobody is asked about deletes records without `--allow-data-loss`. */
 export function assertDataLossAllowed(plan: OperationResult, input: Omit<UpInput, "stack">): void {
-  if (input.allowDataLoss || input.allowsUnattendedRecordLoss || !losses(plan).losesData) return;
+  if (input.allowDataLoss || input.allowsUnattendedRecordLoss || listUnconfirmedLosses(plan).length === 0) return;
   throw new DataLossNotAllowedError(formatPlanDataLosses(plan, colorsFor(process.stderr)));
 }
 

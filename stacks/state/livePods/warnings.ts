@@ -27,11 +27,15 @@ const findPod = ({ pods }: LiveStatefulSet, name: string): V1Pod | undefined =>
 const podNames = (set: string, replicas = 0): string[] =>
   Array.from({ length: replicas }, (_, ordinal) => `${set}-${ordinal}`);
 
-/** Returns a warning for each StatefulSet with outdated pods that the deployment neither restarts nor removes. */
+/**
+ * Returns a warning for each StatefulSet with outdated pods that the deployment neither restarts nor removes.
+ * @param waitingSets the StatefulSets whose pods restart in the next maintenance window anyway
+ */
 export function findOutdatedPodWarnings(
   previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],
+  waitingSets: readonly string[] = [],
 ): SettingsProblem[] {
   const outdated = listLiveStatefulSets(live).flatMap((set) => {
     const replicas = describePodSets(settings).find(({ name }) => name === set.name)?.replicas;
@@ -39,7 +43,7 @@ export function findOutdatedPodWarnings(
       const pod = findPod(set, name);
       return pod !== undefined && !pod.metadata?.deletionTimestamp && isPodOutdated(pod, set.status?.updateRevision);
     });
-    return set.isObserved && pods.length > 0 ? [{ name: set.name, pods }] : [];
+    return set.isObserved && pods.length > 0 && !waitingSets.includes(set.name) ? [{ name: set.name, pods }] : [];
   });
   // This ignores what the pods run, because they also stop being outdated if the StatefulSet gets their template back.
   const changes = outdated.length > 0 ? planPodChangesIfKnown(previous, settings) : undefined;

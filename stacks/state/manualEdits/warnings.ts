@@ -16,9 +16,10 @@ export const RESTART_OUTDATED_COMMAND = `\`${commandLine("restart <stack> --outd
  * - `started`: it starts the nodes that were stopped by hand.
  * - `restarted`: it updates the nodes' StatefulSet and restarts the pods.
  * - `deferred`: it may update the nodes' StatefulSet, but restarts no pod.
+ * - `waiting`: like `deferred`, but the stack file has another pod template, which waits for a maintenance window.
  * - `unknown`: that depends on whether Pulumi updates the object.
  */
-export type ManualChangeOutcome = "drained" | "started" | "restarted" | "deferred" | "unknown";
+export type ManualChangeOutcome = "drained" | "started" | "restarted" | "deferred" | "waiting" | "unknown";
 
 const undoVerb = ({ found, wanted }: FieldConflict): ManualChange["effect"] =>
   wanted === undefined ? "removes" : found === undefined ? "restores" : "overwrites";
@@ -26,9 +27,11 @@ const undoVerb = ({ found, wanted }: FieldConflict): ManualChange["effect"] =>
 function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): string {
   if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
   if (outcome === "started") return "this deployment starts the stopped nodes again and waits for them";
+  const restart =
+    outcome === "waiting" ? "they restart in the maintenance window" : `you run ${RESTART_OUTDATED_COMMAND}`;
   const pods =
-    outcome === "deferred"
-      ? `, but pods that have the change keep it until you run ${RESTART_OUTDATED_COMMAND}`
+    outcome === "deferred" || outcome === "waiting"
+      ? `, but pods that have the change keep it until ${restart}`
       : ", which restarts its pods";
   const isResumed = conflict.path === "spec.suspend" && conflict.wanted === false;
   const effect = isResumed
@@ -69,11 +72,13 @@ export function manualChangeWarning(
     title.startsWith("Secret ") ? undefined : displayValue(path, value),
   );
   const author = conflict.manager === undefined ? "" : ` (set by ${manager})`;
+  // While a change waits, the object was compared with the deployed settings, and the stack file may have another value.
+  const source = outcome === "waiting" && isInPodTemplate(conflict) ? "the last deployment" : "the stack file";
   const problem = {
     rule: CHANGED_BY_HAND.id,
     severity: "warning",
     path: `${title}, ${path}`,
-    expected: wanted === undefined ? "no such field" : (wantedText ?? "the value from the stack file"),
+    expected: wanted === undefined ? "no such field" : (wantedText ?? `the value from ${source}`),
     remedy: `to keep the change, make it in the stack file; otherwise ${describeEffect(conflict, outcome)}`,
   } as const;
   if (found === undefined)
@@ -81,7 +86,7 @@ export function manualChangeWarning(
   if (wanted === undefined)
     return { ...problem, message: `${manager} added ${path} to ${title}.`, found: (foundText ?? "a value") + author };
   const value = foundText ?? "another value";
-  const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
+  const difference = wantedText === undefined ? "" : `, but ${source} specifies ${wantedText}`;
   return { ...problem, message: `${manager} set ${path} of ${title} to ${value}${difference}.`, found: value + author };
 }
 

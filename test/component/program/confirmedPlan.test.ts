@@ -85,7 +85,7 @@ describe("a deployment with a confirmed plan", function () {
     mock.timers.enable({ apis: ["Date"], now: new Date("2027-01-05T01:59Z") });
     const plan = await previewOf(next, last);
     mock.timers.setTime(Date.parse("2027-01-05T02:01Z"));
-    assert.match(plan.held?.[0] ?? "", /^waiting for the maintenance window/);
+    assert.match(plan.held?.lines[0] ?? "", /^waiting for the maintenance window/);
     const bound = await outputsOf(next, last, { confirmed: [plan] });
     assert.match(String(bound["appliedShape"]), /^kafka\.heap = "1g"$/m);
     assert.match(String((await outputsOf(next, last))["appliedShape"]), /^kafka\.heap = "1200m"$/m);

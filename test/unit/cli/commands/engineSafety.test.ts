@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { mock } from "node:test";
 import { DryRunEnd } from "../../../../cli/commands/confirm.ts";
 import { createVolumePrompts } from "../../../../cli/commands/engine/steps.ts";
+import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
 import { projectPath } from "../../../support/paths.ts";
-import { planOfChange } from "../../../support/plans.ts";
+import { planOfChange, planWith } from "../../../support/plans.ts";
 import { Workstation } from "../../../support/releasedForms/workstation.ts";
 
 describe("the commands that run the engine", () => {
@@ -101,6 +102,19 @@ describe("the commands that run the engine", () => {
       assert.match(stderr, /the stack was changed after the preview\. Nothing was changed/);
     });
   }
+
+  it("up --yes needs --allow-data-loss when a loss begins to wait for a window, and not again in the window", async () => {
+    const lowered = { kafka: { config: { "offsets.retention.minutes": "60" } } };
+    const losses = planOfChange({}, lowered).losses.map(({ line }) => line);
+    const held = { lines: ["waiting for the maintenance window"], nodeSets: ["kafka"], losses, change: "later" };
+    const run = (plan: PlatformPlan) => workstation.run("up shop --yes", { plans: () => [plan] });
+    const refused = await run(planWith({ held }));
+    assert.equal(refused.status, 8);
+    assert.match(refused.stderr, /^Data that is lost in the maintenance window:\n {2}consumer groups: /m);
+    assert.equal((await run(planWith({ held, confirmedLosses: losses }))).status, 0);
+    assert.equal((await run(planOfChange({}, lowered, { confirmedLosses: losses }))).status, 0);
+    assert.equal((await run(planOfChange({}, lowered, { confirmedLosses: ["another loss"] }))).status, 8);
+  });
 
   it("up --yes deploys nothing if the program hands over no plan", async () => {
     const { status, stderr, effects } = await workstation.run("up shop --yes --allow-data-loss", { plans: () => [] });

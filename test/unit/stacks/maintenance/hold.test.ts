@@ -1,248 +1,288 @@
 /** Tests what a deployment applies outside the maintenance windows, and what it leaves for the next window. */
 import assert from "node:assert/strict";
-import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
-import type { Settings } from "../../../../components/settings.ts";
-import { SettingsError } from "../../../../components/shared/settings/problem.ts";
+import { listMultiStepProcedures } from "../../../../deploy/steps/steps.ts";
 import { planLosses } from "../../../../stacks/approvals/plannedLosses.ts";
-import { type HeldDeployment, holdRestarts } from "../../../../stacks/maintenance/hold.ts";
-import { findPauseProblems } from "../../../../stacks/maintenance/paused.ts";
-import { NOW_ENV, WHILE_PAUSED_ENV } from "../../../../stacks/maintenance/switches.ts";
-import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
+import { listChangedSettings } from "../../../../stacks/maintenance/changedSettings.ts";
+import { holdRestarts, type WindowDecision } from "../../../../stacks/maintenance/hold.ts";
+import { NOW_ENV } from "../../../../stacks/maintenance/switches.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
-import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
-import type { LiveKubernetesObject } from "../../../../stacks/state/manualEdits/objects.ts";
-import { planPodWork } from "../../../../stacks/state/podWork.ts";
-import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
-import { begun, deployed, settings } from "../../../support/settings/deployments.ts";
+import { planAfter } from "../../../support/plans.ts";
+import { APPS_LISTENER, OFFICE_LISTENER } from "../../../support/settings/additionalListeners.ts";
+import { settings } from "../../../support/settings/deployments.ts";
+import { withEdit } from "../../../support/settings/everySetting.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
+import {
+  after,
+  assertRefused,
+  CLOSED,
+  held,
+  hold,
+  merge,
+  OPEN,
+  running,
+  TUESDAY_NIGHT,
+} from "../../../support/settings/maintenance.ts";
 
-const [CLOSED, OPEN] = [new Date("2026-11-21T12:00Z"), new Date("2026-11-24T01:30Z")];
-const BASE = {
+const READER = { roles: [{ role: "consumer" as const, topics: ["orders"] }] };
+const BASE = merge(TUESDAY_NIGHT, {
   preset: "none",
-  maintenance: { timeZone: "Europe/Berlin", windows: [{ days: ["Tue"], from: "02:00", to: "04:00" }] },
+  security: { mode: "scram-tls" },
   kafka: { replicas: 3, heap: "256m", storage: { data: "10Gi" } },
   topics: { items: { orders: { partitions: 3 } } },
-} satisfies SettingsInput;
+  users: { items: { partner: READER } },
+});
+const stack = (...changes: SettingsInput[]) => merge(BASE, ...changes);
 const HEAP = { kafka: { heap: "288m" } };
 const TOPIC = { topics: { items: { refunds: { partitions: 3 } } } };
-const stack = (...changes: SettingsInput[]): SettingsInput =>
-  changes.reduce<SettingsInput>((all, change) => deepMergeSettings(all, change), BASE);
+const LOCK = { users: { items: { partner: { state: "locked" } } } } satisfies SettingsInput;
+const LISTENER: SettingsInput = { listeners: { additional: { apps: APPS_LISTENER } } };
+const EXTERNAL = {
+  externalAccess: {
+    enabled: true,
+    hostTemplate: "b{id}.main.example.com",
+    bootstrapHost: "kafka.main.example.com",
+    sharedHost: "kafka.example.com",
+    mirrorPort: 9095,
+  },
+};
+const UNATTENDED = { unattended: true, deletionProtection: true };
+const OUTSIDE = "restart-outside-window";
 
-/** The engine sorts the keys of what it stores. */
-const stored = (previous: PreviousUpdate): PreviousUpdate => ({
-  ...previous,
-  applied: Object.fromEntries(Object.entries(previous.applied ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))),
-});
+/** Returns the paths in which a decision differs from a stack file. */
+const differences = (decision: WindowDecision, input: SettingsInput) =>
+  listChangedSettings(decision.settings, settings(input)).map((path) => path.join("."));
 
-function after(previous: PreviousUpdate, next: Settings): PreviousUpdate {
-  const record = createRolloutRecord(next, previous);
-  const applied = flattenAppliedSettings(next);
-  return stored({ record, stepsFinished: record.number, applied, podTemplates: podTemplateDigests(next) });
-}
+describe("a restart-only change outside the maintenance windows", () => {
+  const last = running(BASE);
+  afterEach(() => Reflect.deleteProperty(process.env, NOW_ENV));
 
-const hold = (previous: PreviousUpdate, input: SettingsInput, now = CLOSED, live: LiveKubernetesObject[] = []) =>
-  holdRestarts(previous, loadTestSettings(input), {
-    now,
-    used: undefined,
-    listLiveObjects: () => Promise.resolve(live),
-  });
-
-async function held(...args: Parameters<typeof hold>): Promise<HeldDeployment> {
-  const result = await hold(...args);
-  assert.ok(result, "nothing was held");
-  return result;
-}
-
-const assertRefused = (deployment: Promise<unknown>, rule: string, text = /./): Promise<void> =>
-  assert.rejects(deployment, (error) => {
-    assert.ok(error instanceof SettingsError, String(error));
-    assert.ok(
-      error.problems.some((problem) => problem.rule === rule),
-      error.message,
-    );
-    assert.match(error.message, text);
-    return true;
-  });
-
-async function withVariable(name: string, test: () => Promise<void>): Promise<void> {
-  process.env[name] = "true";
-  await test().finally(() => Reflect.deleteProperty(process.env, name));
-}
-
-const topicNames = ({ topics }: Settings): string[] => topics.items.map(({ name }) => name).sort();
-
-/** Returns the brokers' StatefulSet with the template of `wanted`, and pods of which `restarted` have that template. */
-function brokers(wanted: SettingsInput, restarted: number): LiveKubernetesObject[] {
-  const template = (input: SettingsInput) =>
-    describePodSets(settings(input)).find(({ name }) => name === "kafka")?.template as { metadata: { labels: object } };
-  const pods = [0, 1, 2].map((ordinal) => {
-    const input = ordinal < restarted ? wanted : BASE;
-    const { metadata, ...rest } = template(input);
-    const labels = { ...metadata.labels, "controller-revision-hash": settings(input).kafka.heap };
-    return { kind: "Pod", ...rest, metadata: { ...metadata, labels, name: `kafka-${ordinal}` } };
-  });
-  const updatedReplicas = wanted === BASE ? 3 : restarted;
-  const set = {
-    kind: "StatefulSet",
-    metadata: { name: "kafka", generation: 1 },
-    spec: { replicas: 3, template: template(wanted) },
-    status: { observedGeneration: 1, replicas: 3, readyReplicas: 2, updatedReplicas },
-  };
-  return [set, ...pods];
-}
-
-describe("a deployment outside the maintenance windows", function () {
-  this.timeout(20_000);
-  const running = stored(deployed(BASE));
-
-  it("applies a new topic, holds a new heap, and reports the same until the window opens", async () => {
-    const first = await held(running, stack(HEAP, TOPIC, { repair: { enabled: true } }));
-    const { kafka, repair } = first.settings;
-    assert.deepEqual([kafka.heap, repair.enabled, topicNames(first.settings)], ["256m", true, ["orders", "refunds"]]);
-    assert.deepEqual(podTemplateDigests(first.settings), running.podTemplates);
-    assert.equal(first.pending[0], "waiting for the maintenance window on Tue 2026-11-24 02:00 (Europe/Berlin)");
-    assert.ok(first.pending.includes('  kafka.heap: "256m" → "288m"'), first.pending.join("\n"));
-    const input = stack(HEAP, TOPIC, { repair: { enabled: true } });
-    const second = await held(after(running, first.settings), input, new Date("2026-11-24T00:59Z"));
-    assert.deepEqual(second.pending, first.pending);
+  it("waits while a new topic is deployed, and is described the same until the window opens", async () => {
+    const input = stack(HEAP, TOPIC);
+    const first = await held(last, input);
+    assert.deepEqual(differences(first, input), ["kafka.heap"]);
+    assert.deepEqual(podTemplateDigests(first.settings), last.podTemplates);
+    assert.deepEqual(first.waiting.change.lines.slice(0, 1), [
+      "waiting for the maintenance window on Tue 2026-11-24 02:00 (Europe/Berlin)",
+    ]);
+    assert.ok(first.waiting.change.lines.includes('  kafka.heap: "256m" → "288m"'));
+    const second = await held(after(last, first), input, [], new Date("2026-11-24T00:59Z"));
+    assert.deepEqual(second.waiting, first.waiting);
     assert.deepEqual(flattenAppliedSettings(second.settings), flattenAppliedSettings(first.settings));
   });
 
-  it("is not held if it is the first, restarts nothing, has no windows, or runs in a window or with --now", async () => {
-    assert.equal(await hold({}, stack(HEAP)), undefined);
-    assert.equal(await hold(running, stack(TOPIC)), undefined);
-    assert.equal(await hold(running, stack(HEAP, { maintenance: { windows: [] } })), undefined);
-    assert.equal(await hold(running, stack(HEAP), OPEN), undefined);
-    await withVariable(NOW_ENV, async () => {
-      assert.equal(await hold(running, stack(HEAP)), undefined);
-    });
+  it("does not wait in a first deployment, without windows, in a window or with --now", async () => {
+    const decisions = [
+      await hold({}, stack(HEAP)),
+      await hold(last, stack(HEAP, { maintenance: { windows: [] } })),
+      await hold(last, stack(HEAP), [], OPEN),
+    ];
+    process.env[NOW_ENV] = "true";
+    for (const { settings, waiting } of [...decisions, await hold(last, stack(HEAP))])
+      assert.deepEqual([settings.kafka.heap, waiting], ["288m", undefined]);
   });
 
-  it("keeps to its plan if the window opens after the preview", async () => {
+  it("does not wait if it restarts no pod", async () => {
+    const combined = stack({ controllers: { mode: "combined" } });
+    const { settings, waiting } = await hold(running(combined), merge(combined, { controllers: { heap: "400m" } }));
+    assert.deepEqual([settings.controllers.heap, waiting], ["400m", undefined]);
+  });
+
+  it("keeps waiting if the window opens after the preview", async () => {
     const context = { now: OPEN, keepsWaiting: true, used: undefined, listLiveObjects: () => Promise.resolve([]) };
-    assert.equal((await holdRestarts(running, loadTestSettings(stack(HEAP)), context))?.settings.kafka.heap, "256m");
+    assert.equal((await holdRestarts(last, loadTestSettings(stack(HEAP)), context)).settings.kafka.heap, "256m");
   });
 
-  it("holds a topic that needs a broker that waits", async () => {
-    const wide = { kafka: { replicas: 4 }, topics: { items: { wide: { partitions: 1, replicationFactor: 4 } } } };
-    const { settings: mixed, pending } = await held(running, stack(HEAP, wide));
-    assert.deepEqual(topicNames(mixed), ["orders"]);
-    assert.match(pending.join("\n"), /other settings that wait:[^]*topics\.items\.wide/);
+  for (const [title, before, change] of [
+    ["a larger volume", {}, { kafka: { storage: { data: "20Gi" } } }],
+    ["a higher retention", {}, { kafka: { retention: "30d" } }],
+    ["a dynamic broker property", {}, { kafka: { config: { "num.replica.fetchers": "2" } } }],
+    ["a lock", {}, LOCK],
+    ["a new password", {}, { users: { items: { partner: { credential: { generation: 2, keepPrevious: true } } } } }],
+    ["the removal of brokers", { kafka: { replicas: 5 } }, { kafka: { replicas: 3 } }],
+    ["an empty default pool", { kafka: { pools: { fast: { firstId: 10, replicas: 3 } } } }, { kafka: { replicas: 0 } }],
+    ["a topic on a new broker", {}, { kafka: { replicas: 4 }, topics: { items: { wide: { replicationFactor: 4 } } } }],
+  ] satisfies [string, SettingsInput, SettingsInput][]) {
+    it(`does not delay ${title}`, async () => {
+      const input = stack(before, change, HEAP);
+      assert.deepEqual(differences(await held(running(stack(before)), input), input), ["kafka.heap"]);
+    });
+  }
+
+  it("does not delay the default number of controllers, which follows the number of combined nodes", async () => {
+    const combined = stack({ controllers: { mode: "combined" }, coordination: { quorum: "dynamic" } });
+    const input = merge(combined, HEAP, { kafka: { replicas: 5 } });
+    const { settings } = await held(running(combined), input);
+    assert.deepEqual([settings.kafka.replicas, settings.controllers.replicas], [5, 5]);
   });
 
-  it("refuses at once what the window would refuse", async () => {
-    await assertRefused(hold(running, stack(HEAP, { kafka: { storage: { data: "5Gi" } } })), "volume-shrunk");
-    const lowered = (until: string) =>
-      stack(HEAP, {
-        topics: { items: { orders: { partitions: 3, replicationFactor: 2, minInSyncReplicas: 1 } } },
-        allowUnsafe: [{ rule: "replication-factor-changed", reason: "test", until }],
-      });
-    await assertRefused(hold(running, lowered("2026-11-22")), "allow-unsafe-ends-before-window");
-    await held(running, lowered("2026-11-24"));
-    const unchecked = { allowUnsafe: [{ rule: "preflight", reason: "test", until: "2026-11-22" }] };
-    await assertRefused(hold(running, stack(HEAP, unchecked)), "allow-unsafe-ends-before-window");
+  it("keeps a default heap that would follow the memory request that waits", async () => {
+    const large = { kafka: { resources: { requests: { memory: "4Gi" }, limits: { memory: "4Gi" } } } };
+    const before = merge(TUESDAY_NIGHT, { kafka: { heap: "1200m" } });
+    const decision = await held(running(before), merge(TUESDAY_NIGHT, large));
+    assert.deepEqual(differences(decision, before), []);
   });
 
-  it("refuses an unapproved loss that waits, and saves its approval for the window", async () => {
-    const unattended = { unattended: true, deletionProtection: true };
-    const before = stored(deployed(stack(unattended)));
-    const loss = "orders: deleted, with all its records";
-    const change = {
-      ...unattended,
-      kafka: { replicas: 4 },
-      topics: { items: { orders: { state: "absent" }, wide: { partitions: 1, replicationFactor: 4 } } },
-    } satisfies SettingsInput;
-    await assertRefused(hold(before, stack(HEAP, change)), "data-loss-unapproved");
-    const approved = stack(HEAP, change, { allowDataLoss: [loss] });
-    const { settings: mixed, pending } = await held(before, approved);
-    assert.ok(pending.includes(`  ${loss}`), pending.join("\n"));
-    assert.deepEqual(planLosses(before, mixed, false).problems, []);
-    const inWindow = planLosses(after(before, mixed), settings(approved), false);
-    assert.deepEqual([inWindow.problems, inWindow.approvals?.losses], [[], [{ loss }]]);
-
-    const atOnce = {
-      topics: { items: { orders: { state: "absent" } } },
-      allowDataLoss: [loss],
-    } satisfies SettingsInput;
-    assert.deepEqual((await held(before, stack(HEAP, unattended, atOnce))).settings.allowDataLoss, [loss]);
+  it("holds added and removed entries of maps, and gives a new pool its own values", async () => {
+    const pool = { firstId: 10, replicas: 3 };
+    const before = stack({ scheduling: { nodeSelector: { disk: "ssd" } }, kafka: { pools: { fast: pool } } });
+    const input = stack({
+      kafka: {
+        config: { "queued.max.requests": "600" },
+        pools: { fast: { ...pool, nodeSelector: { disk: "nvme" } }, large: { firstId: 20, replicas: 3, heap: "900m" } },
+      },
+      additions: { kafka: { labels: { team: "shop" } } },
+    });
+    const decision = await held(running(before), input);
+    assert.deepEqual(differences(decision, before), ["kafka.pools.large"]);
+    assert.equal(decision.settings.kafka.pools?.["large"]?.heap, "900m");
   });
 
-  it("holds again, and restarts no pod, after a deployment that failed before it stopped one", async () => {
-    const failed = stored(begun(running, stack(HEAP)));
-    for (const live of [brokers(BASE, 0), brokers(stack(HEAP), 0)]) {
-      const { settings: mixed } = await held(failed, stack(HEAP), CLOSED, live);
-      const work = planPodWork(failed, mixed, { rolledOut: readRolledOutTemplates(live) });
-      assert.equal(work?.sets["kafka"]?.restart, "none");
-    }
+  it("holds a Kafka version only while the metadata version stays", async () => {
+    const release = (version: string, metadataVersion: string) => stack({ kafka: { version, metadataVersion } });
+    const upgrade = merge(release("4.3.1", "4.2-IV1"), LOCK);
+    const decision = await held(running(release("4.2.1", "4.2-IV1")), upgrade);
+    assert.deepEqual(differences(decision, upgrade).sort(), ["kafka.image", "kafka.version"]);
+    await assertRefused(hold(running(release("4.3.1", "4.2-IV1")), merge(release("4.3.2", "4.3-IV0"), LOCK)), OUTSIDE);
   });
 
-  it("finishes a restart that has begun, but not if the pods cannot be seen", async () => {
-    const failed = stored(begun(running, stack(HEAP)));
-    assert.equal(await hold(failed, stack(HEAP), CLOSED, brokers(stack(HEAP), 1)), undefined);
-    await assertRefused(hold(failed, stack(HEAP)), "restart-outside-window", /could not be listed/);
+  it("is refused if another setting is valid only together with it", async () => {
+    const topics = { items: { orders: { config: { "max.decompressed.message.bytes": "10000000" } } } };
+    const upgrade = stack({ kafka: { version: "4.2.1", metadataVersion: "4.1-IV1" }, topics });
+    const before = running(stack({ kafka: { version: "4.1.2" } }));
+    await assertRefused(hold(before, upgrade), OUTSIDE, /would break the rule \S+ at topics\.items\.orders/);
   });
 
-  it("refuses a second restart after an unfinished deployment has completed the first", async () => {
-    const failed = stored(begun(running, stack(HEAP)));
-    const other = stack({ kafka: { heap: "320m" } });
-    const ready = { status: { conditions: [{ type: "Ready", status: "True" }] } };
-    const settled = brokers(stack(HEAP), 3).map((object) =>
-      object.kind === "Pod"
-        ? { ...object, ...ready }
-        : { ...object, status: { observedGeneration: 1, replicas: 3, readyReplicas: 3, updatedReplicas: 3 } },
-    );
-    await assertRefused(
-      hold(failed, other, CLOSED, settled),
-      "restart-outside-window",
-      /restarted the pods with other/,
-    );
-    assert.equal(await hold(failed, other, CLOSED, brokers(stack(HEAP), 3)), undefined);
-  });
-
-  it("applies a new topic although the running settings break a rule", async () => {
-    const loaded = loadTestSettings(stack(HEAP, TOPIC));
-    const error = {
-      rule: "newer",
-      severity: "error",
-      message: "",
-      path: "",
-      found: "",
-      expected: "",
-      remedy: "",
-    } as const;
+  it("waits although the running settings break a newer rule", async () => {
+    const error = { rule: "newer", severity: "error", path: "", found: "", expected: "", remedy: "" } as const;
     const context = { now: CLOSED, used: undefined, listLiveObjects: () => Promise.resolve([]) };
-    const { settings: mixed } =
-      (await holdRestarts(running, { ...loaded, checkVariant: () => [error] }, context)) ?? assert.fail();
-    assert.deepEqual(topicNames(mixed), ["orders", "refunds"]);
+    const loaded = { ...loadTestSettings(stack(HEAP, TOPIC)), checkVariant: () => [error] };
+    assert.deepEqual(differences(await holdRestarts(last, loaded, context), stack(HEAP, TOPIC)), ["kafka.heap"]);
   });
 
-  it("refuses a release that changes the pod template", async () => {
-    const older = { ...running, podTemplates: { ...running.podTemplates, kafka: "0000000000" } };
-    await assertRefused(hold(older, BASE), "restart-outside-window", /this release[^]*--now/);
+  it("is refused at once if the window would refuse it", async () => {
+    await assertRefused(hold(last, stack(HEAP, { kafka: { storage: { data: "5Gi" } } })), "volume-shrunk");
+    const unchecked = (until: string) => stack(HEAP, { allowUnsafe: [{ rule: "preflight", reason: "test", until }] });
+    await assertRefused(hold(last, unchecked("2026-11-22")), "allow-unsafe-ends-before-window");
+    await held(last, unchecked("2026-11-24"));
+  });
+
+  it("predicts the digest of the change in the window, and another digest for another stack file", async () => {
+    const first = await held(last, stack(HEAP, TOPIC));
+    const inWindow = (input: SettingsInput) => planAfter(after(last, first), settings(input)).change;
+    assert.equal(inWindow(stack(HEAP, TOPIC)), first.waiting.change.change);
+    assert.notEqual(inWindow(stack(TOPIC, { kafka: { heap: "320m" } })), first.waiting.change.change);
+  });
+
+  it("warns about a setting that release 0.6.0 held with it, and that is now deployed", async () => {
+    const pending = [
+      "waiting for the maintenance window on Tue 2026-11-24 02:00 (Europe/Berlin)",
+      "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
+      '  kafka.heap: "256m" → "288m"',
+      "other settings that wait:",
+      '  kafka.storage.data: "10Gi" → "20Gi"',
+    ];
+    const { waiting } = await held({ ...last, pending }, stack(HEAP, TOPIC, { kafka: { storage: { data: "20Gi" } } }));
+    const warned = waiting.warnings.filter(({ rule }) => rule === "pending-change-deployed").map(({ path }) => path);
+    assert.deepEqual(warned, ["kafka.storage.data"]);
   });
 });
 
-describe("the rule paused", () => {
-  const unattended = settings({ unattended: true, deletionProtection: true });
-  const severities = async (of: Settings, isPreview: boolean, pause: Promise<string | undefined>) =>
-    (await findPauseProblems(of, () => pause, { stack: "shop", isPreview })).map(({ severity }) => severity);
-  const paused = Promise.resolve("controller recovery");
+describe("another restart outside the maintenance windows", () => {
+  const last = running(BASE);
+  const assertWaitsWhole = async (before: SettingsInput, input: SettingsInput) => {
+    assert.deepEqual(differences(await held(running(before), input), before), []);
+  };
 
-  it("refuses only the deployment of an unattended stack, and only without --while-paused", async () => {
-    assert.deepEqual(await severities(unattended, false, Promise.resolve(undefined)), []);
-    assert.deepEqual(await severities(unattended, false, paused), ["error"]);
-    assert.deepEqual(await severities(unattended, true, paused), ["warning"]);
-    assert.deepEqual(await severities(settings({}), false, paused), ["warning"]);
-    await withVariable(WHILE_PAUSED_ENV, async () => {
-      assert.deepEqual(await severities(unattended, false, paused), ["warning"]);
-    });
+  it("waits as a whole, together with restart-only settings and with its other settings", async () => {
+    await assertWaitsWhole(BASE, stack(LISTENER, HEAP));
+    const store = {
+      bucket: "segments",
+      region: "eu-west-1",
+      secret: "store",
+      plugin: { image: "example.com/plugin:1" },
+    };
+    await assertWaitsWhole(BASE, stack({ tieredStorage: store }));
+    const office = { ...OFFICE_LISTENER, sourceRanges: ["192.0.2.0/24"] };
+    await assertWaitsWhole(BASE, stack({ listeners: { additional: { office } } }));
+    await assertWaitsWhole(BASE, stack(EXTERNAL, { externalAccess: { sourceRanges: ["192.0.2.0/24"] } }));
   });
 
-  it("refuses an unattended deployment that cannot find out", async () => {
-    assert.deepEqual(await severities(unattended, false, Promise.reject(new Error("forbidden"))), ["error"]);
-    assert.deepEqual(await severities(settings({}), false, Promise.reject(new Error("forbidden"))), []);
+  for (const [name, start] of [
+    ["security", { security: { mode: "plaintext" } }],
+    ["security", { security: { mode: "scram" }, coordination: { mode: "zookeeper" } }],
+    ["ca", { security: { mode: "scram-tls" } }],
+    ["passwords", { security: { mode: "scram-tls" } }],
+    ["kraft", { coordination: { mode: "zookeeper" }, kafka: { version: "3.9.2" } }],
+    ["quorum", { coordination: { quorum: "static" } }],
+    ["controllers", { coordination: { quorum: "dynamic" }, controllers: { mode: "combined" } }],
+    ["upgrade", { kafka: { version: "4.2.1" } }],
+  ] satisfies [string, SettingsInput][]) {
+    it(`deploys each step of ${name} from ${JSON.stringify(start)} completely or not at all`, async () => {
+      let [before, waitingSteps] = [merge(TUESDAY_NIGHT, start), 0];
+      for (let count = 0; count < 5; count += 1) {
+        const step = listMultiStepProcedures(settings(before)).find((each) => each.name === name)?.forward;
+        if (step === undefined) break;
+        const next = step.changes.reduce((all, [path, value]) => withEdit(all, path, value ?? null), before);
+        const decision = await hold(running(before), next);
+        assert.deepEqual(differences(decision, decision.waiting ? before : next), [], step.does);
+        if (decision.waiting) waitingSteps += 1;
+        before = next;
+      }
+      assert.ok(waitingSteps > 0);
+    });
+  }
+
+  it("is refused with a change that needs no restart, and the message names both", async () => {
+    const text = /topics\.items\.refunds, which needs no restart.*out of the stack file.*listeners\.additional\.apps/;
+    await assertRefused(hold(last, stack(LISTENER, TOPIC)), OUTSIDE, text);
+    const sameSection = { kafka: { autoCreateTopics: true, storage: { data: "20Gi" } } };
+    await assertRefused(hold(last, stack(sameSection)), OUTSIDE, /kafka\.storage\.data/);
+  });
+
+  it("is refused if it closes or opens the external listener", async () => {
+    const [open, closed] = [stack(EXTERNAL), stack(EXTERNAL, { externalAccess: { closed: true } })];
+    await assertRefused(hold(running(open), closed), OUTSIDE, /externalAccess\.closed must not wait.*--now/);
+    await assertRefused(hold(running(closed), open), OUTSIDE, /externalAccess\.closed/);
+  });
+
+  it("is refused if a lock would wait for another user's token login", async () => {
+    const tokens = merge(LOCK, {
+      security: { tokens: { client: { issuer: "kubernetes" } } },
+      clients: { namespaces: { shop: {} } },
+      users: { items: { app: { ...READER, serviceAccounts: ["shop/app"] } } },
+    });
+    await assertRefused(hold(last, stack(tokens)), OUTSIDE, /a revocation must not wait \(partner/);
+  });
+
+  it("never deploys a user's new subjects ahead of their issuer or claim", async () => {
+    const login = (host: string, claim: string, subject: string) =>
+      stack(EXTERNAL, {
+        security: {
+          tokens: { external: { issuer: `https://${host}`, keys: `https://${host}/keys`, audience: "kafka", claim } },
+        },
+        users: { items: { partner: { password: false, subjects: [subject] } } },
+      });
+    const before = running(login("old.example.com", "sub", "old-id"));
+    await assertRefused(hold(before, login("new.example.com", "sub", "new-id")), OUTSIDE);
+    await assertRefused(hold(before, login("old.example.com", "azp", "new-id")), OUTSIDE);
+  });
+
+  it("lists a loss that waits, and saves its entry in allowDataLoss for the window", async () => {
+    const before = running(stack(UNATTENDED));
+    const lowered = stack(UNATTENDED, { kafka: { config: { "offsets.retention.minutes": "20160" } } });
+    await assertRefused(hold(before, lowered), "data-loss-unapproved");
+    const { losses } = planAfter(before, settings(lowered));
+    const approved = merge(lowered, { allowDataLoss: losses.map(({ line }) => line) });
+    const decision = await held(before, approved);
+    assert.match(decision.waiting.change.losses.join(), /^consumer groups: offsets\.retention\.minutes 90d → 14d/);
+    assert.deepEqual(planLosses(before, decision.settings, false).problems, []);
+    assert.deepEqual(planLosses(after(before, decision), settings(approved), false).problems, []);
+  });
+
+  it("is refused if this release changes the pod template", async () => {
+    const older = { ...last, podTemplates: { ...last.podTemplates, kafka: "0000000000" } };
+    await assertRefused(hold(older, BASE), OUTSIDE, /this release.*--now/);
   });
 });

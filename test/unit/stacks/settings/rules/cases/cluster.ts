@@ -8,6 +8,8 @@ const leaving = (emptyVoters: string[]): SettingsInput => ({
 
 const lost = (emptyVoters: string[]): SettingsInput => ({ coordination: { quorum: "dynamic", emptyVoters } });
 
+const MIRROR_TARGET = { dr: { brokers: "kafka.dr.example.com:9093", secret: "dr-login" } };
+
 const ZONE = "topology.kubernetes.io/zone";
 const STRICT = { enabled: true, strict: true };
 const withPool = (pool: object) => ({
@@ -108,6 +110,13 @@ export const CLUSTER: CasesByRule = {
       what: "a version older than the oldest supported release line",
       bad: kafka({ version: "3.8.1" }),
       good: kafka({ version: "3.9.1" }),
+      at: "kafka.version",
+      says: "3.9, 4.0, 4.1, 4.2, 4.3",
+    },
+    {
+      what: "an unknown version with MirrorMaker, whose rules need the version",
+      bad: { ...kafka({ version: "2" }), mirrorMaker: { enabled: true, clusters: MIRROR_TARGET } },
+      good: { ...kafka({ version: "3.9.1" }), mirrorMaker: { enabled: true, clusters: MIRROR_TARGET } },
       at: "kafka.version",
       says: "3.9, 4.0, 4.1, 4.2, 4.3",
     },

@@ -1,0 +1,48 @@
+/** Compares two versions of the settings, and copies single settings from one version to the other. */
+import { isDeepStrictEqual } from "node:util";
+import { type Settings, settingsFromJsonObject, settingsToJsonObject } from "../../components/settings.ts";
+import { getAtPath, isJsonObject, type JsonObject, withEdits } from "../../components/shared/settings/path.ts";
+import { isRestartOnly } from "../settings/schemaKeys.ts";
+
+export type SettingPath = readonly string[];
+
+/** Returns the paths at which two trees differ. A mapping that only one of the trees has is one difference. */
+function listDifferences(before: unknown, after: unknown, path: SettingPath = []): SettingPath[] {
+  if (!isJsonObject(before) || !isJsonObject(after)) return isDeepStrictEqual(before, after) ? [] : [path];
+  return Object.keys({ ...before, ...after }).flatMap((key) =>
+    listDifferences(getAtPath(before, [key]), getAtPath(after, [key]), [...path, key]),
+  );
+}
+
+export const listChangedSettings = (before: Settings, after: Settings): SettingPath[] =>
+  listDifferences(settingsToJsonObject(before), settingsToJsonObject(after));
+
+/**
+ * Returns the restart-only settings in which `tree` differs from the running settings.
+ * @param tree the wanted settings, with or without their derived values
+ */
+export function listRestartOnlyChanges(
+  running: Settings,
+  wanted: Settings,
+  tree = settingsToJsonObject(wanted),
+): SettingPath[] {
+  const [before, after] = [settingsToJsonObject(running), settingsToJsonObject(wanted)];
+  const isUnchanged = (path: SettingPath): boolean =>
+    isDeepStrictEqual(getAtPath(before, path), getAtPath(after, path));
+  return listDifferences(before, tree).filter((path) => isRestartOnly(path, isUnchanged));
+}
+
+/** Returns `target` with the values that `source` has at the paths. */
+export function copyValues(target: JsonObject, source: Settings, paths: readonly SettingPath[]): JsonObject {
+  const values = settingsToJsonObject(source);
+  return withEdits(
+    target,
+    paths.map((path) => ({ path, value: getAtPath(values, path) })),
+  );
+}
+
+/** Like {@link copyValues}, for resolved settings. No value is derived again. */
+export const copySettings = (target: Settings, source: Settings, paths: readonly SettingPath[]): Settings => ({
+  ...settingsFromJsonObject(copyValues(settingsToJsonObject(target), source, paths)),
+  kubernetes: target.kubernetes,
+});
