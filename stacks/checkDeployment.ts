@@ -185,7 +185,9 @@ async function runChecks(
     ]),
   );
 
-  const expiring = waiting ? findExpiringOverrides(wanted, await pendingHeldWarnings, waiting.startDay) : [];
+  const expiring = waiting
+    ? findExpiringOverrides(wanted, await pendingHeldWarnings, waiting.change.opensAt.slice(0, 10))
+    : [];
   if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
   const clusterWarnings = await pendingClusterWarnings;
   const stored = readStoredObjects(state, location);

@@ -38,8 +38,6 @@ export interface WaitingChange {
   readonly change: HeldChange;
   /** The warnings about the whole change. */
   readonly warnings: readonly SettingsProblem[];
-  /** The day on which the next window opens, as YYYY-MM-DD. */
-  readonly startDay: string;
 }
 
 export interface HoldContext {
@@ -119,11 +117,11 @@ export async function holdRestarts(
   const check = (variant: Settings) => loaded.checkVariant(variant, keepRunningValues);
   const conflict = findConflict(previous, { unchanged, settings, wanted, check }, used);
   if (conflict !== undefined) refuse(conflict, restarts);
-  const change = describeHeldChange(settings, wanted, { until, startDay });
+  const change = describeHeldChange(settings, wanted, { until, opensAt: start.toISOString() });
   return {
     settings,
     previous: fixed,
-    waiting: { change, warnings: [...warnings, ...findEarlyChanges(previous, settings)], startDay },
+    waiting: { change, warnings: [...warnings, ...findEarlyChanges(previous, settings)] },
   };
 }
 

@@ -16,15 +16,15 @@ const list = (title: string, lines: readonly string[]): string[] =>
 interface NextWindow {
   /** Completes "waiting for". */
   readonly until: string;
-  /** The day on which the window opens, as YYYY-MM-DD. */
-  readonly startDay: string;
+  /** See {@link HeldChange.opensAt}. */
+  readonly opensAt: string;
 }
 
 /**
  * The result depends on the deployed settings and not on the previous deployment, so that it stays the same until the
  * window opens and a second preview shows no changes.
  */
-export function describeHeldChange(deployed: Settings, wanted: Settings, { until, startDay }: NextWindow): HeldChange {
+export function describeHeldChange(deployed: Settings, wanted: Settings, { until, opensAt }: NextWindow): HeldChange {
   const [applied, next] = [flattenAppliedSettings(deployed), flattenAppliedSettings(wanted)];
   const restarts = planPodChanges(applied, wanted).filter(({ restart }) => restart);
   const reasons = new Set(restarts.flatMap(({ reasons }) => reasons));
@@ -45,8 +45,9 @@ export function describeHeldChange(deployed: Settings, wanted: Settings, { until
         ...(omitted > 0 ? [`and ${omitted} more`] : []),
       ]),
     ],
+    opensAt,
     nodeSets: restarts.map(({ name }) => name),
     losses: lostData,
-    change: digestChange({ applied }, withoutExpiredOverrides(wanted, startDay), lostData),
+    change: digestChange({ applied }, withoutExpiredOverrides(wanted, opensAt.slice(0, 10)), lostData),
   };
 }

@@ -55,6 +55,8 @@ export interface ChangedSetting {
 export interface HeldChange {
   /** The description for people. The first line says until when the change waits. */
   readonly lines: readonly string[];
+  /** When the next window opens, as an ISO timestamp. If the window opened after the plan was confirmed, it is the present. */
+  readonly opensAt: string;
   /** The names of the StatefulSets whose pods restart in the window. */
   readonly nodeSets: readonly string[];
   /** The lines of the losses in the window. They must be confirmed together with this plan. */

@@ -106,7 +106,13 @@ describe("the commands that run the engine", () => {
   it("up --yes needs --allow-data-loss when a loss begins to wait for a window, and not again in the window", async () => {
     const lowered = { kafka: { config: { "offsets.retention.minutes": "60" } } };
     const losses = planOfChange({}, lowered).losses.map(({ line }) => line);
-    const held = { lines: ["waiting for the maintenance window"], nodeSets: ["kafka"], losses, change: "later" };
+    const held = {
+      lines: ["waiting for the maintenance window"],
+      opensAt: "",
+      nodeSets: ["kafka"],
+      losses,
+      change: "later",
+    };
     const run = (plan: PlatformPlan) => workstation.run("up shop --yes", { plans: () => [plan] });
     const refused = await run(planWith({ held }));
     assert.equal(refused.status, 8);
