@@ -49,6 +49,8 @@ export interface RolloutState {
 export interface PodWork {
   /** Whether the previous deployment did not finish, so that every Job must run. */
   readonly isResumed: boolean;
+  /** Whether a restart may begin only while a maintenance window is open. Defaults to false. */
+  readonly needsWindow?: boolean;
   /** The work for each StatefulSet, by name. */
   readonly sets: Readonly<Record<string, PodSetWork>>;
 }

@@ -4,11 +4,13 @@
  */
 import { countBrokers, removesBrokers } from "../kafka/brokers/ids.ts";
 import { hasListenerSecrets } from "../kafka/security/listenerCertificates.ts";
-import type { NodeContext } from "./context.ts";
+import type { NodeContext, PodWork } from "./context.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
 import type { DeployedNodeSet, PodSetWork } from "./rollout/job/restart/outdated.ts";
+import type { RestartWindowInput } from "./rollout/job/restart/window.ts";
 import { listNextHosts } from "./rollout/listenerHosts.ts";
 import {
+  NODE_ROLES,
   type NodeRole,
   RESTART_JOB_ID,
   ROLLOUT_ACCOUNT,
@@ -17,6 +19,7 @@ import {
 } from "./rollout/names.ts";
 import { listNodeGroups, nodeGroupTimeout } from "./rollout/nodeGroups.ts";
 import { listRemainingBrokers } from "./rollout/remainingBrokers.ts";
+import type { Settings } from "./settings.ts";
 import { agentJobObject } from "./shared/jobs/contentJob.ts";
 import { filterByKind, objectIds, type PlatformObject } from "./shared/objects.ts";
 
@@ -24,6 +27,20 @@ import { filterByKind, objectIds, type PlatformObject } from "./shared/objects.t
 const JOB_OVERHEAD_MS = 120_000;
 /** A new stack, or rendered manifests, for which nothing is known about the running pods. */
 const UNKNOWN_PODS: PodSetWork = { existing: 0, restart: "changed" };
+
+/** Returns undefined if the Job of this role needs no window. The result does not depend on the time. */
+function restartWindow(stack: Settings, role: NodeRole, podWork: PodWork | undefined): RestartWindowInput | undefined {
+  if (podWork?.needsWindow !== true) return undefined;
+  const roles = listNodeGroups(stack).flatMap((group) => {
+    const sets = group.sets.flatMap(({ name, replicas }) => {
+      const { restart, existing } = podWork.sets[name] ?? UNKNOWN_PODS;
+      return restart === "none" ? [] : { name, replicas: Math.min(existing, replicas) };
+    });
+    const isLater = NODE_ROLES.indexOf(group.role) > NODE_ROLES.indexOf(role);
+    return isLater || sets.length === 0 ? [] : { role: group.role, sets };
+  });
+  return roles.at(-1)?.role === role ? { maintenance: stack.maintenance, roles } : undefined;
+}
 
 /** Returns the objects of a role, followed by its restart Job. A role that the stack does not have gets no Job. */
 export function withRestartJob(
@@ -49,7 +66,8 @@ export function withRestartJob(
   const remainingBrokers = isScalingDown ? (listRemainingBrokers(stack) ?? countBrokers(stack)) : undefined;
   const hasSecrets = role === "brokers" && hasListenerSecrets(stack);
   const listenerSecrets = hasSecrets ? { nextHosts: listNextHosts(stack, group.sets), isFirstStart } : undefined;
-  const input = { ...group, sets, checks: !overrides.preflight, remainingBrokers, listenerSecrets };
+  const window = restartWindow(stack, role, podWork);
+  const input = { ...group, sets, checks: !overrides.preflight, remainingBrokers, listenerSecrets, window };
   const job = agentJobObject({
     id: RESTART_JOB_ID,
     labels: labels("kafka-agent"),

@@ -126,7 +126,7 @@ async function runChecks(
     used: findUsedIdentities(previous, wanted, identity.former),
     listLiveObjects: () => lookups.listLiveObjects(wanted),
   });
-  const { settings, waiting, previous: running } = decision;
+  const { settings, waiting, previous: running, needsWindow = false } = decision;
 
   const platform = { name: location.name, settings, cluster: options.kubernetes ?? settings.kubernetes };
   await assertPlatformNotMoved(state, location, platform);
@@ -249,7 +249,7 @@ async function runChecks(
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
-    podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets }),
+    podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets, needsWindow }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -34,8 +34,30 @@ export function hasRestartBegun(
   );
 }
 
+/**
+ * Whether this deployment must finish a restart, which it may do at any time. It need not if all pods are Ready and run the
+ * settings of one deployment, because the restart to the wanted settings has then not begun.
+ * @param deployed the applied settings, followed by those of the unfinished deployments
+ */
+export function mustFinishRestart(
+  previous: PreviousUpdate,
+  deployed: readonly Settings[],
+  wanted: Settings,
+  live: readonly LiveKubernetesObject[],
+): boolean {
+  const [applied] = deployed;
+  if (applied === undefined || !hasRestartBegun(previous, applied, wanted, live)) return false;
+  if (!hasSettled(live)) return true;
+  const changesTo = (settings: Settings) =>
+    planPodChangesIfKnown(previous, settings, readRolledOutTemplates(live)) ?? [];
+  return (
+    changesTo(wanted).some(({ interruption }) => interruption === "continued") &&
+    deployed.every((settings) => changesTo(settings).some(({ restart }) => restart))
+  );
+}
+
 /** Whether the pods of each StatefulSet are Ready and have the same template, so that no restart is left to finish. */
-export function hasSettled(live: readonly LiveKubernetesObject[]): boolean {
+function hasSettled(live: readonly LiveKubernetesObject[]): boolean {
   const templates = readRolledOutTemplates(live, live);
   return listLiveStatefulSets(live).every(({ name }) => name in templates && templates[name]?.hasUnreadyPods !== true);
 }

@@ -9,7 +9,7 @@ import { SettingsError, type SettingsProblem } from "../../components/shared/set
 import { planLosses } from "../approvals/plannedLosses.ts";
 import type { HeldChange } from "../plan/types.ts";
 import type { LoadedSettings, ParsedSettingsEdit } from "../settings/load.ts";
-import { unfinishedNodeSettings } from "../state/interrupted.ts";
+import { isUnfinished, unfinishedNodeSettings } from "../state/interrupted.ts";
 import { planPodChangesIfKnown } from "../state/interruptedPods.ts";
 import { readRolledOutTemplates } from "../state/livePods/sets.ts";
 import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
@@ -17,7 +17,7 @@ import type { PreviousUpdate } from "../state/read.ts";
 import { type PodSetChange, podTemplateDigests } from "../state/restartPlan.ts";
 import { enforceChangeRules } from "../state/rules/check.ts";
 import type { UsedIdentities } from "../state/usedIdentities/format.ts";
-import { hasRestartBegun, hasSettled } from "./begunRestart.ts";
+import { hasRestartBegun, mustFinishRestart } from "./begunRestart.ts";
 import { copyValues, listRestartOnlyChanges } from "./changedSettings.ts";
 import { findConflict } from "./conflicts.ts";
 import { describeHeldChange } from "./pending.ts";
@@ -32,6 +32,8 @@ export interface WindowDecision {
   /** The previous deployment, whose pod templates include the manual fixes that the stack file has too. */
   readonly previous: PreviousUpdate;
   readonly waiting?: WaitingChange;
+  /** Whether pods may restart only because a window is open, so that the restart Jobs must check the window again. */
+  readonly needsWindow?: boolean;
 }
 
 export interface WaitingChange {
@@ -73,7 +75,14 @@ export async function holdRestarts(
   const wanted = loaded.settings;
   const asWritten = { settings: wanted, previous };
   const isOpen = isWindowOpen(wanted.maintenance, now);
-  if (previous.applied === undefined || isSwitchedOn(NOW_ENV) || (isOpen && !keepsWaiting)) return asWritten;
+  if (previous.applied === undefined || isSwitchedOn(NOW_ENV)) return asWritten;
+  if (isOpen && !keepsWaiting) {
+    if (wanted.maintenance.windows.length === 0) return asWritten;
+    if (!isUnfinished(previous)) return { ...asWritten, needsWindow: true };
+    const live = await listLiveObjects().catch(() => []);
+    const needsWindow = !mustFinishRestart(previous, listDeployedSettings(previous, wanted), wanted, live);
+    return { ...asWritten, needsWindow };
+  }
 
   const start = (isOpen ? undefined : nextWindowStart(wanted.maintenance, now)) ?? now;
   const startDay = start.toISOString().slice(0, 10);
@@ -94,14 +103,12 @@ export async function holdRestarts(
   if (listRestarts(previous, wanted).length === 0) return asWritten;
   const live = await listLiveObjects().catch(() => []);
   const restarts = listRestarts(previous, wanted, live);
-  const hasBegun = hasRestartBegun(previous, applied, wanted, live);
-  const isContinued = restarts.some(({ interruption }) => interruption === "continued");
-  if (restarts.length === 0 || (hasBegun && (isContinued || !hasSettled(live)))) return asWritten;
+  if (restarts.length === 0 || mustFinishRestart(previous, deployed, wanted, live)) return asWritten;
 
   const warnings = checkChangeForWindow(previous, loaded, startDay, used);
   const lastRestarted =
     deployed.find((settings) => listRestarts(previous, settings, live).length === 0) ??
-    refuse(explainUnknownPods(listRestarts(previous, applied, live), hasBegun));
+    refuse(explainUnknownPods(listRestarts(previous, applied, live), hasRestartBegun(previous, applied, wanted, live)));
   const running = withManualFixes(previous, lastRestarted, wanted, live);
   const fixed = running === lastRestarted ? previous : { ...previous, podTemplates: podTemplateDigests(running) };
   if (listRestarts(fixed, wanted, live).length === 0) return { settings: wanted, previous: fixed };

@@ -25,8 +25,8 @@ export interface StoppedNodeSet {
   readonly expected: number;
 }
 
-/** What the deployment has found in the cluster. */
-interface LiveNodeSets {
+/** What the checks before the deployment have found. */
+interface DeploymentFindings extends Pick<PodWork, "needsWindow"> {
   readonly rolledOut?: RolledOutTemplates | undefined;
   /** Whether nodes were added or stopped by hand, so that every Job must run. */
   readonly mustRunJobs?: boolean;
@@ -40,7 +40,7 @@ interface LiveNodeSets {
 export function planPodWork(
   previous: PreviousUpdate,
   settings: Settings,
-  { rolledOut = {}, mustRunJobs = false, stoppedSets = [] }: LiveNodeSets = {},
+  { rolledOut = {}, mustRunJobs = false, stoppedSets = [], needsWindow = false }: DeploymentFindings = {},
 ): PodWork | undefined {
   const changes = planPodChangesIfKnown(previous, settings, rolledOut);
   if (changes === undefined) return undefined;
@@ -51,7 +51,7 @@ export function planPodWork(
       return [change.name, { ...work, existing }];
     }),
   );
-  return { isResumed: mustRunJobs || isUnfinished(previous), sets };
+  return { isResumed: mustRunJobs || isUnfinished(previous), needsWindow, sets };
 }
 
 /**

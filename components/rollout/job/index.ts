@@ -12,6 +12,7 @@ import type { ListenerHosts } from "./restart/listenerSecrets.ts";
 import type { DeployedNodeSet } from "./restart/outdated.ts";
 import type { RequestedPod } from "./restart/requested.ts";
 import type { NodeGroup } from "./restart/target.ts";
+import type { RestartWindowInput } from "./restart/window.ts";
 import type { BrokerLoadBalancers, LoadBalancersBeforeStart } from "./settle/loadBalancers.ts";
 import type { PostRolloutOptions } from "./settle/settle.ts";
 
@@ -46,6 +47,8 @@ export interface RestartOutdatedInput extends NodeGroup<DeployedNodeSet> {
   readonly remainingBrokers?: RemainingBrokers | undefined;
   /** Set only for brokers, and only if a listener takes its certificate from an existing Secret. */
   readonly listenerSecrets?: { readonly nextHosts: ListenerHosts; readonly isFirstStart: boolean } | undefined;
+  /** Set only if the restart must begin in a maintenance window. */
+  readonly window?: RestartWindowInput | undefined;
 }
 
 export const restartOutdatedCommand = defineJsonCommand<RestartOutdatedInput>({

@@ -76,6 +76,7 @@ export interface SimulatedRun {
   readonly seconds?: number;
   readonly checks?: boolean;
   readonly lease?: OperationsLease;
+  readonly window?: RestartContext["window"];
   /** By default the outdated pods restart, as in a deployment. */
   readonly select?: PodSelector<DeployedNodeSet>;
 }
@@ -105,6 +106,8 @@ export class SimulatedNodes {
   leader = 999;
   /** The error with which every request to Kafka fails. */
   kafkaError: Error | undefined;
+  /** Whether a reassignment is still copying the partition to broker 0. */
+  isReassigning = false;
   /** The events of every object. */
   events: readonly { readonly type: string; readonly reason: string; readonly message: string }[] = [];
   /** The fields that replace those of the StatefulSets' status. */
@@ -210,7 +213,7 @@ export class SimulatedNodes {
   /** @returns the result of the loop, and the simulated seconds that it took */
   async run(options: SimulatedRun = {}): Promise<RestartResult & { readonly seconds: number }> {
     const { seconds = 3_600, checks = true, lease, select = selectOutdatedPods(this.api, this.sets) } = options;
-    const context = this.context(checks, lease);
+    const context = { ...this.context(checks, lease), window: options.window };
     const [start, startTimeout] = [this.now, START_TIMEOUT_SECONDS * SECOND_MS];
     const target = new NodeGroupTarget(context, { role: this.role, sets: this.sets, startTimeout }, select);
     // The real method sleeps on the system clock.
@@ -274,6 +277,7 @@ export class SimulatedNodes {
     return {
       metadata: {
         uid,
+        creationTimestamp: formatTime(createdAt),
         labels: { "controller-revision-hash": revision },
         ...(deletedAt !== undefined && { deletionTimestamp: formatTime(deletedAt) }),
       },
@@ -308,7 +312,7 @@ export class SimulatedNodes {
       const leaderId = killed.includes(this.leader) ? -1 : this.leader;
       return { errorCode: 0, topics: [{ partitions: [{ leaderId, currentVoters }] }] };
     }
-    const isrNodes = idsIn(IN_SYNC);
+    const isrNodes = idsIn(IN_SYNC).filter((id) => !this.isReassigning || id !== 0);
     const partitions = [{ partitionIndex: 0, leaderId: isrNodes[0] ?? -1, replicaNodes: ids, isrNodes }];
     return {
       brokers: idsIn(REGISTERED).map((nodeId) => ({ nodeId, host: String(nodeId), port: 9092 })),

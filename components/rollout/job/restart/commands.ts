@@ -10,18 +10,19 @@ import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
 import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
 import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
-import type { RestartResult } from "./loop.ts";
+import { type RestartResult, WINDOW_CLOSED } from "./loop.ts";
 import { selectOutdatedPods } from "./outdated.ts";
 import { drainRemovedPods } from "./removedPods.ts";
 import { selectRequestedPods } from "./requested.ts";
-import { RESTART_REQUEST_TIMEOUT_MS, reportRestart, restartGroups } from "./restart.ts";
+import { RESTART_REQUEST_TIMEOUT_MS, reportMissedWindow, reportRestart, restartGroups } from "./restart.ts";
 import { RESTART_RUNBOOK } from "./runbook.ts";
 import { findPods, listPodRefs } from "./target.ts";
+import { createRestartWindow } from "./window.ts";
 
 const SECRETS_CHECK_MS = 30_000;
 
 export async function restartOutdatedPods(
-  { checks, remainingBrokers, listenerSecrets, ...group }: RestartOutdatedInput,
+  { checks, remainingBrokers, listenerSecrets, window, ...group }: RestartOutdatedInput,
   context: AgentCommandContext,
 ): Promise<AgentExitCode> {
   const { env, deadline, out } = context;
@@ -30,13 +31,22 @@ export async function restartOutdatedPods(
   const result = await runDeploymentStep(
     context,
     async (cluster, lease) => {
-      const restartContext = { api, cluster, lease, checks, nextHosts: listenerSecrets?.nextHosts, say: out.progress };
+      const restartContext = {
+        api,
+        cluster,
+        lease,
+        checks,
+        nextHosts: listenerSecrets?.nextHosts,
+        window: window && createRestartWindow(api, window),
+        say: out.progress,
+      };
       if (remainingBrokers !== undefined)
         await drainRemovedPods(restartContext, group.sets, remainingBrokers, deadline);
       return restartGroups(restartContext, [group], select, deadline);
     },
     RESTART_REQUEST_TIMEOUT_MS,
   );
+  if (window && result.problems.includes(WINDOW_CLOSED)) return reportMissedWindow(result, window.maintenance, out);
   return reportDeployedPods({ api, say: out.progress }, { sets: group.sets, checks, listenerSecrets }, result, out);
 }
 

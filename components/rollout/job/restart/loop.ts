@@ -14,6 +14,8 @@ import { hasWaitedForUnrelatedPod, isStuck, type PodHistory } from "./patience.t
 export interface RestartTarget {
   /** Returns all pods of the role, in the order in which they should restart. */
   readPods(): Promise<readonly NodePod[]>;
+  /** Returns whether it is too late to begin the restart. Pods that are down are still replaced. */
+  hasMissedWindow?(): Promise<boolean>;
   /** Returns why pods must keep running until a person acts, by pod name. It does not protect a pod that is not Ready. */
   findRefusals?(): Promise<ReadonlyMap<string, string>>;
   /**
@@ -54,6 +56,9 @@ export interface RestartResult {
   /** The pods that are not Ready, but did not stand in the way. */
   readonly ignored: readonly string[];
 }
+
+/** The problem with which a run ends if {@link RestartTarget.hasMissedWindow} is true. */
+export const WINDOW_CLOSED = "the maintenance window has closed";
 
 export const SYSTEM_CLOCK: Clock = { now: () => Date.now(), sleep: (milliseconds) => sleep(milliseconds) };
 
@@ -124,6 +129,7 @@ class RestartRun {
     const pods = (await this.#target.readPods()).map((pod) => this.#observe(pod));
     this.#pods = pods;
     const pending = pods.filter(({ restartReason, uid }) => restartReason !== undefined && uid !== undefined);
+    const isTooLate = pending.length > 0 && (await this.#target.hasMissedWindow?.()) === true;
     const down = pending.filter(({ isDown }) => isDown === true);
     if (down.length > 0) return this.#stop(down);
     for (const pod of pods) await this.#noteReturn(pod);
@@ -133,6 +139,7 @@ class RestartRun {
     const awaited = pods.filter((pod) => !pod.isReady && !candidates.includes(pod) && this.#isAwaited(pod, pending));
     const stuck = awaited.filter((pod) => this.#isStuck(pod));
     if (stuck.length > 0) return { problems: stuck.map(describePod) };
+    if (isTooLate && !awaited.some(({ required }) => required === "added")) return { problems: [WINDOW_CLOSED] };
     if (awaited.length > 0) return { waiting: awaited.map(describeWait) };
     if (pending.length === 0) return { problems: [] };
 

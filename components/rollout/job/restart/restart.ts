@@ -1,5 +1,7 @@
 /** Restarts the pods of several roles in order, and reports the result. */
+import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
+import { formatWindowTime, type Maintenance, nextWindowStart } from "../../../maintenance/windows.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { type RestartResult, runRestartLoop } from "./loop.ts";
@@ -31,6 +33,22 @@ export async function restartGroups<Set extends NodeSetRef>(
     if (result.problems.length > 0) break;
   }
   return total;
+}
+
+/** Reports a run that has ended because no running pod may stop after the maintenance window. */
+export function reportMissedWindow(result: RestartResult, maintenance: Maintenance, out: Reporter): AgentExitCode {
+  out.document({ outcome: "failed", ...result } satisfies RestartReport);
+  const now = new Date(Date.now());
+  const next = formatWindowTime(maintenance, nextWindowStart(maintenance, now) ?? now);
+  out.error("x The maintenance window closed before the restart could begin, so no running pod was restarted.");
+  out.error(
+    "x Until the next deployment, a pod that is lost returns with the new pod template. Outside a window, `up` restores " +
+      "the old template, or finishes the restart if a pod already has the new template.",
+  );
+  out.error(
+    `failed: the next window opens on ${next}. Deploy again then, or restart at once with \`${commandLine("up <stack> --now")}\``,
+  );
+  return AGENT_EXIT_CODES.failed;
 }
 
 /** @param failure what a failure means if no pod is left to restart */

@@ -7,7 +7,7 @@ import type { NodeRole } from "../../names.ts";
 import { readEnsembleState } from "../preflight/ensemble.ts";
 import { returnLeadership } from "./leadership.ts";
 import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
-import type { RestartTarget } from "./loop.ts";
+import { type RestartTarget, WINDOW_CLOSED } from "./loop.ts";
 import type { NodePod, PodJson, PodStatus } from "./nodePod.ts";
 import { deletePod, evictPod, explainPodStatus, isEvictionUnsupported, readPod } from "./pods.ts";
 import { findBrokerBlockers, findVoterBlockers, readControllerState, readLiveBrokerIds } from "./safety.ts";
@@ -43,12 +43,22 @@ export type PodSelector<Set extends NodeSetRef = NodeSetRef> = (
   pods: readonly FoundPod<Set>[],
 ) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready" | "isUrgent">[]>;
 
+/** The maintenance window in which a restart must begin. */
+export interface RestartWindow {
+  /** Returns whether the window has closed before the restart has begun. */
+  isMissed(): Promise<boolean>;
+  /** Records that a running pod was stopped, so that the restart is finished at any time. */
+  noteStop(): void;
+}
+
 export interface RestartContext extends Pick<ListenerSecretsContext, "readSidecar" | "nextHosts"> {
   readonly api: ApiServerClient;
   readonly cluster: KafkaClusterClient;
   readonly lease: OperationsLease;
   /** False if the stack overrides the rule `preflight`. */
   readonly checks: boolean;
+  /** By default the restart may begin at any time. */
+  readonly window?: RestartWindow | undefined;
   readonly say: (line: string) => void;
 }
 
@@ -137,6 +147,10 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     return live?.every((other) => other !== id) ?? false;
   }
 
+  async hasMissedWindow(): Promise<boolean> {
+    return (await this.#context.window?.isMissed()) ?? false;
+  }
+
   findRefusals(): Promise<ReadonlyMap<string, string>> {
     return this.#listenerSecrets.findRefusals(this.#found);
   }
@@ -205,10 +219,20 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     return others.length > 0 ? others.map((name) => `${name} does not serve requests`) : next;
   }
 
-  /** A PodDisruptionBudget protects pods that are not Ready too, so those are deleted. */
-  async stop({ name, uid = "", isReady }: NodePod): Promise<string | undefined> {
-    const { api, lease, checks } = this.#context;
+  async stop(pod: NodePod): Promise<string | undefined> {
+    const { lease, window } = this.#context;
     await lease.confirm();
+    if (pod.isDown === true) return this.#remove(pod);
+    // The window may have closed while Kafka or the API server was slow to answer.
+    if (await this.hasMissedWindow()) return WINDOW_CLOSED;
+    const refusal = await this.#remove(pod);
+    if (refusal === undefined) window?.noteStop();
+    return refusal;
+  }
+
+  /** A PodDisruptionBudget protects pods that are not Ready too, so those are deleted. */
+  async #remove({ name, uid = "", isReady }: NodePod): Promise<string | undefined> {
+    const { api, checks } = this.#context;
     if (!isReady || !checks) return deletePod(api, name, uid);
     const refusal = await evictPod(api, name, uid);
     return isEvictionUnsupported(refusal) ? deletePod(api, name, uid) : refusal;

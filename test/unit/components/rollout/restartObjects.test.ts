@@ -12,6 +12,7 @@ import { readCommandInput } from "../../../support/agent/commandInputs.ts";
 import { STUB_PROGRAMS } from "../../../support/mocks/stacks.ts";
 import { BROKER_POOLS } from "../../../support/settings/brokerPools.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
+import { TUESDAY_NIGHT } from "../../../support/settings/maintenance.ts";
 
 const DEDICATED = { controllers: { mode: "dedicated", replicas: 3 }, kafka: { replicas: 3 } } as const;
 const UNCHANGED: PodSetWork = { existing: 3, restart: "none" };
@@ -55,6 +56,22 @@ describe("the restart Jobs", () => {
     assert.deepEqual(idleRoles(UNCHANGED, true), []);
     for (const change of [{ restart: "changed" }, { restart: "reverted" }, { existing: 2 }, { existing: 4 }] as const)
       assert.deepEqual(idleRoles({ ...UNCHANGED, ...change }), ["controllers"]);
+  });
+
+  it("get the windows only if their restart needs one, with the existing pods that restart up to their role", () => {
+    const changed = { existing: 2, restart: "changed" } as const;
+    const windows = (controllers: PodSetWork, kafka: PodSetWork, needsWindow = true) => {
+      const podWork = { isResumed: false, needsWindow, sets: { kafka, "kafka-controller": controllers } };
+      const { inputOf } = deployment({ ...DEDICATED, ...TUESDAY_NIGHT }, { number: 2, podWork });
+      return ["controllers", "brokers"].map((role) => inputOf(role).window);
+    };
+    const controllers = { role: "controllers", sets: [{ name: "kafka-controller", replicas: 2 }] };
+    const brokers = { role: "brokers", sets: [{ name: "kafka", replicas: 2 }] };
+    const windowOf = (...roles: object[]) => ({ ...TUESDAY_NIGHT, roles });
+    assert.deepEqual(windows(changed, changed), [windowOf(controllers), windowOf(controllers, brokers)]);
+    assert.deepEqual(windows(UNCHANGED, changed), [undefined, windowOf(brokers)]);
+    assert.deepEqual(windows(changed, { existing: 2, restart: "none" }), [windowOf(controllers), undefined]);
+    assert.deepEqual(windows(changed, changed, false), [undefined, undefined]);
   });
 
   it("run again for a second change of the template, unlike the preflight and settle Jobs", () => {
