@@ -222,6 +222,7 @@ async function runChecks(
     ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
     ...nextUsedIdentities(used, settings),
     ...(approvals && { approvals }),
+    ...(running.podTemplates && running !== previous && { manualTemplates: running.podTemplates }),
   };
 
   const plan = createPlan({

@@ -244,6 +244,9 @@ endurance/clientCertificates:
   class: rotation
   folders: [components/clientCertificates]
   last: {passed: 7, seconds: 131, date: 2027-01-01, commit: 0eb1a956}
+endurance/closedWindow:
+  class: rotation
+  folders: [components/maintenance, components/rollout/job/restart/window.ts, stacks/maintenance]
 endurance/commandLine:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]

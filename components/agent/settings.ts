@@ -13,6 +13,7 @@ export const agentSettings = defineSettingsSection({
         description:
           "Node.js image for the platform's Jobs, and for the sidecar in each broker and controller pod. Changing it restarts those pods",
       }),
+      { whileUnchanged: ["imageRegistry"] },
     ),
     resources: resourcesSchema.meta({ description: "CPU and memory of each of the platform's Jobs" }),
     sidecarResources: markRestartOnly(

@@ -45,6 +45,8 @@ export const monitoringSettings = defineSettingsSection({
           description:
             "How brokers and controllers expose their metrics. `reporter` uses the platform's built-in metrics reporter, and `jmx` uses the Prometheus JMX exporter",
         }),
+        // The two exporters read different kinds of patterns, and the JMX exporter stops the JVM at an invalid pattern.
+        { whileUnchanged: ["monitoring.nodes.include"] },
       ),
       include: z.array(regexSetting("kafka_log_log_size")).meta({
         description:

@@ -1,5 +1,6 @@
 /** Tells an interrupted restart from a deployment that failed before it stopped a pod. */
 import type { Settings } from "../../components/settings.ts";
+import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { isUnfinished } from "../state/interrupted.ts";
 import { planPodChangesIfKnown } from "../state/interruptedPods.ts";
 import { listLiveStatefulSets, readRolledOutTemplates } from "../state/livePods/sets.ts";
@@ -56,8 +57,10 @@ export function mustFinishRestart(
   );
 }
 
-/** Whether the pods of each StatefulSet are Ready and have the same template, so that no restart is left to finish. */
+/** Whether the pods of each StatefulSet of nodes are Ready and have the same template, so that no restart is left to finish. */
 function hasSettled(live: readonly LiveKubernetesObject[]): boolean {
-  const templates = readRolledOutTemplates(live, live);
-  return listLiveStatefulSets(live).every(({ name }) => name in templates && templates[name]?.hasUnreadyPods !== true);
+  const templates = readRolledOutTemplates(live);
+  return listLiveStatefulSets(live)
+    .filter(({ name }) => name !== SHARED_SERVICES.ksqldb.app)
+    .every(({ name }) => name in templates && templates[name]?.hasUnreadyPods !== true);
 }

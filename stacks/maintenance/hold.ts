@@ -8,21 +8,22 @@ import type { Settings } from "../../components/settings.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { planLosses } from "../approvals/plannedLosses.ts";
 import type { HeldChange } from "../plan/types.ts";
-import type { LoadedSettings, ParsedSettingsEdit } from "../settings/load.ts";
+import type { LoadedSettings } from "../settings/load.ts";
+import { flattenAppliedSettings } from "../state/appliedSettings.ts";
 import { isUnfinished, unfinishedNodeSettings } from "../state/interrupted.ts";
 import { planPodChangesIfKnown } from "../state/interruptedPods.ts";
 import { readRolledOutTemplates } from "../state/livePods/sets.ts";
 import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
 import type { PreviousUpdate } from "../state/read.ts";
-import { type PodSetChange, podTemplateDigests } from "../state/restartPlan.ts";
+import { type PodSetChange, planPodChanges, podTemplateDigests } from "../state/restartPlan.ts";
 import { enforceChangeRules } from "../state/rules/check.ts";
 import type { UsedIdentities } from "../state/usedIdentities/format.ts";
 import { hasRestartBegun, mustFinishRestart } from "./begunRestart.ts";
-import { copyValues, listRestartOnlyChanges } from "./changedSettings.ts";
+import { keepRunningValues } from "./changedSettings.ts";
 import { findConflict } from "./conflicts.ts";
 import { describeHeldChange } from "./pending.ts";
 import { cannotWait, findEarlyChanges, findExpiringOverrides } from "./problems.ts";
-import { listDeployedSettings, withManualFixes } from "./runningSettings.ts";
+import { listDeployedSettings, withManualFixes, withRecordedFixes } from "./runningSettings.ts";
 import { isSwitchedOn, NOW_ENV } from "./switches.ts";
 import { findUrgentPart, withoutChange } from "./wholeChange.ts";
 
@@ -68,11 +69,11 @@ const listRestarts = (
 
 /** @throws SettingsError if the change would be refused in the window, or if its restart cannot be held */
 export async function holdRestarts(
-  previous: PreviousUpdate,
+  stored: PreviousUpdate,
   loaded: WantedSettings,
   { now, keepsWaiting = false, used, listLiveObjects }: HoldContext,
 ): Promise<WindowDecision> {
-  const wanted = loaded.settings;
+  const [previous, wanted] = [withRecordedFixes(stored), loaded.settings];
   const asWritten = { settings: wanted, previous };
   const isOpen = isWindowOpen(wanted.maintenance, now);
   if (previous.applied === undefined || isSwitchedOn(NOW_ENV)) return asWritten;
@@ -102,8 +103,8 @@ export async function holdRestarts(
   }
   if (listRestarts(previous, wanted).length === 0) return asWritten;
   const live = await listLiveObjects().catch(() => []);
-  const restarts = listRestarts(previous, wanted, live);
-  if (restarts.length === 0 || mustFinishRestart(previous, deployed, wanted, live)) return asWritten;
+  if (listRestarts(previous, wanted, live).length === 0 || mustFinishRestart(previous, deployed, wanted, live))
+    return asWritten;
 
   const warnings = checkChangeForWindow(previous, loaded, startDay, used);
   const lastRestarted =
@@ -113,17 +114,16 @@ export async function holdRestarts(
   const fixed = running === lastRestarted ? previous : { ...previous, podTemplates: podTemplateDigests(running) };
   if (listRestarts(fixed, wanted, live).length === 0) return { settings: wanted, previous: fixed };
 
-  const keepRunningValues: ParsedSettingsEdit = (tree) =>
-    copyValues(tree, running, listRestartOnlyChanges(running, wanted, tree));
-  const ahead = loaded.resolveVariant(keepRunningValues);
+  const edit = keepRunningValues(running, wanted);
+  const ahead = loaded.resolveVariant(edit);
   const remaining = listRestarts(fixed, ahead, live);
   const urgent = remaining.length > 0 ? findUrgentPart(running, ahead) : undefined;
-  if (urgent !== undefined) refuse(urgent, remaining);
+  if (urgent !== undefined) refuse(urgent, planPodChanges(flattenAppliedSettings(running), ahead));
   const unchanged = withoutChange(running, wanted);
   const settings = remaining.length > 0 ? unchanged : ahead;
-  const check = (variant: Settings) => loaded.checkVariant(variant, keepRunningValues);
+  const check = (variant: Settings) => loaded.checkVariant(variant, edit);
   const conflict = findConflict(previous, { unchanged, settings, wanted, check }, used);
-  if (conflict !== undefined) refuse(conflict, restarts);
+  if (conflict !== undefined) refuse(conflict, planPodChanges(flattenAppliedSettings(running), wanted));
   const change = describeHeldChange(settings, wanted, { until, opensAt: start.toISOString() });
   return {
     settings,

@@ -46,6 +46,12 @@ function readFixedTemplates(
   return Object.fromEntries(inUse.map(({ name, spec }) => [name, spec?.template]));
 }
 
+/** Returns the previous deployment with the manual fixes that an unfinished deployment has already found. */
+export function withRecordedFixes(previous: PreviousUpdate): PreviousUpdate {
+  const podTemplates = isUnfinished(previous) ? previous.record?.manualTemplates : undefined;
+  return podTemplates ? { ...previous, podTemplates } : previous;
+}
+
 /** Adds the restart-only settings that somebody has already given to the pods by hand, for example with `kubectl set`. */
 export function withManualFixes(
   previous: PreviousUpdate,

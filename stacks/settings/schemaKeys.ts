@@ -76,9 +76,9 @@ export function isRestartOnly(
       (schema) => RESTART_ONLY_SETTINGS_REGISTRY.has(schema),
     );
     if (marked === undefined) return false;
-    const { keys, whileUnchanged } = RESTART_ONLY_SETTINGS_REGISTRY.get(marked) ?? {};
+    const { keys, whileUnchanged = [] } = RESTART_ONLY_SETTINGS_REGISTRY.get(marked) ?? {};
     const key = path[index + 1];
-    return (!keys || (key !== undefined && keys(key))) && (!whileUnchanged || isUnchanged(whileUnchanged));
+    return (!keys || (key !== undefined && keys(key))) && whileUnchanged.map(parseSettingPath).every(isUnchanged);
   });
 }
 

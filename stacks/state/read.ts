@@ -80,6 +80,11 @@ export interface RolloutRecord extends RolloutState {
   /** The topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
   readonly leftOut?: AppliedSettingsByPath;
   readonly usedIdentities?: UsedIdentities;
+  /**
+   * The pod templates that the deployment found, if they include a manual fix. Pods with and without such a fix do not mean
+   * that the deployment has begun a restart.
+   */
+  readonly manualTemplates?: PodTemplateDigests;
 }
 
 /**

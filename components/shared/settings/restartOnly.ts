@@ -8,7 +8,7 @@ import * as z from "zod";
 interface RestartOnlyOptions {
   /** Limits the mark of a map to some of its entries. */
   readonly keys?: (key: string) => boolean;
-  /** The path of another setting. The mark applies only to a change in which that setting keeps its value. */
+  /** The paths of other settings. The mark applies only to a change in which they all keep their values. */
   readonly whileUnchanged?: readonly string[];
 }
 export const RESTART_ONLY_SETTINGS_REGISTRY = z.registry<RestartOnlyOptions>();

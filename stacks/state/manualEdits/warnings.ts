@@ -8,6 +8,7 @@ import type { ManualChange, ObjectReference } from "./types.ts";
 
 const [CHANGED_BY_HAND, NOT_CHECKED, , OBJECTS_MISSING] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
+const ON_ALL_PODS = " and deploy with --now, or first give it to a pod of every StatefulSet that uses the setting";
 export const RESTART_OUTDATED_COMMAND = `\`${commandLine("restart <stack> --outdated")}\``;
 
 /**
@@ -73,13 +74,14 @@ export function manualChangeWarning(
   );
   const author = conflict.manager === undefined ? "" : ` (set by ${manager})`;
   // While a change waits, the object was compared with the deployed settings, and the stack file may have another value.
-  const source = outcome === "waiting" && isInPodTemplate(conflict) ? "the last deployment" : "the stack file";
+  const isWaiting = outcome === "waiting" && isInPodTemplate(conflict);
+  const source = isWaiting ? "the last deployment" : "the stack file";
   const problem = {
     rule: CHANGED_BY_HAND.id,
     severity: "warning",
     path: `${title}, ${path}`,
     expected: wanted === undefined ? "no such field" : (wantedText ?? `the value from ${source}`),
-    remedy: `to keep the change, make it in the stack file; otherwise ${describeEffect(conflict, outcome)}`,
+    remedy: `to keep the change, make it in the stack file${isWaiting ? ON_ALL_PODS : ""}; otherwise ${describeEffect(conflict, outcome)}`,
   } as const;
   if (found === undefined)
     return { ...problem, message: `${manager} removed ${path} from ${title}.`, found: "no such field" };

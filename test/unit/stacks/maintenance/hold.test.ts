@@ -147,6 +147,32 @@ describe("a restart-only change outside the maintenance windows", () => {
     await assertRefused(hold(running(release("4.3.1", "4.2-IV1")), merge(release("4.3.2", "4.3-IV0"), LOCK)), OUTSIDE);
   });
 
+  it("holds the return to an older version without raising the metadata version", async () => {
+    const upgraded = stack({ kafka: { version: "4.3.1", metadataVersion: "4.2-IV1" } });
+    assert.deepEqual(differences(await held(running(upgraded), stack({ kafka: { version: "4.2.1" } })), upgraded), []);
+  });
+
+  it("gives the first brokers of an empty pool the settings of the stack file", async () => {
+    const withPool = (replicas: number, disk: string) =>
+      stack({ kafka: { pools: { fast: { firstId: 10, replicas, nodeSelector: { disk } } } } });
+    const input = merge(withPool(3, "nvme"), HEAP);
+    assert.deepEqual(differences(await held(running(withPool(0, "ssd")), input), input), ["kafka.heap"]);
+  });
+
+  it("never gives the running exporter the patterns of the other exporter", async () => {
+    const jmx = stack({
+      monitoring: { enabled: true, nodes: { exporter: "jmx", jmx: { image: "example.com/jmx:1" } } },
+    });
+    const reporter = merge(jmx, { monitoring: { nodes: { exporter: "reporter", include: ["kafka_log_log_size"] } } });
+    await assertRefused(hold(running(jmx), reporter), OUTSIDE, /monitoring\.nodes\.include/);
+  });
+
+  it("never leaves the pods with the old registry and the new pull Secret", async () => {
+    const registry = (name: string) =>
+      stack({ imageRegistry: `${name}.example.com`, namespace: { imagePullSecrets: [name] } });
+    await assertRefused(hold(running(registry("old")), registry("new")), OUTSIDE, /namespace\.imagePullSecrets/);
+  });
+
   it("is refused if another setting is valid only together with it", async () => {
     const topics = { items: { orders: { config: { "max.decompressed.message.bytes": "10000000" } } } };
     const upgrade = stack({ kafka: { version: "4.2.1", metadataVersion: "4.1-IV1" }, topics });

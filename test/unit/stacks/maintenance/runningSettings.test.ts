@@ -1,6 +1,7 @@
 /** Tests deployments outside the maintenance windows whose pods do not simply run the applied settings. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { SHARED_SERVICES } from "../../../../components/shared/services.ts";
 import type { WindowDecision } from "../../../../stacks/maintenance/hold.ts";
 import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
 import { findOutdatedPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
@@ -8,6 +9,7 @@ import type { LiveKubernetesObject } from "../../../../stacks/state/manualEdits/
 import { describeManualChange } from "../../../../stacks/state/manualEdits/warnings.ts";
 import { planPodWork } from "../../../../stacks/state/podWork.ts";
 import { findRemovals } from "../../../../stacks/state/removals.ts";
+import { podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { begun, settings } from "../../../support/settings/deployments.ts";
 import {
   assertRefused,
@@ -63,6 +65,14 @@ describe("a deployment outside the maintenance windows after an unfinished deplo
     assert.equal((await hold(failed, other, liveNodes(templates, { unready: 1 }))).settings.kafka.heap, "320m");
   });
 
+  it("holds a second restart although ksqlDB is down", async () => {
+    const status = { observedGeneration: 1, replicas: 1, readyReplicas: 0, updatedReplicas: 1 };
+    const spec = { replicas: 1, template: {} };
+    const ksqldb = { kind: "StatefulSet", metadata: { name: SHARED_SERVICES.ksqldb.app, generation: 1 }, spec, status };
+    const decision = await held(failed, stack({ kafka: { heap: "320m" } }), [...liveNodes(templates), ksqldb]);
+    assert.equal(decision.settings.kafka.heap, "288m");
+  });
+
   for (const more of [{}, { unattended: true, deletionProtection: true }]) {
     it(`keeps a retention that was raised and a user that was locked, with ${JSON.stringify(more)}`, async () => {
       const first = stack(more, { kafka: { retention: "30d" }, users: { items: { partner: { state: "locked" } } } });
@@ -112,6 +122,15 @@ describe("a deployment outside the maintenance windows after a manual fix", () =
     assertNoRestart(decision, live);
     const [warning] = findOutdatedPodWarnings(decision.previous, decision.settings, live);
     assert.equal(warning?.found, "outdated pods (kafka-1, kafka-2)");
+  });
+
+  it("restarts no pod either if the deployment of such a fix has failed", async () => {
+    const live = liveNodes(old, { templates: fixed, restarted: 1 });
+    const { record = assert.fail() } = begun(last, stack(MEMORY));
+    const failed = { ...last, record: { ...record, manualTemplates: podTemplateDigests(fixed) } };
+    const decision = await held(failed, stack(MEMORY, HEAP), live);
+    assert.equal(decision.settings.kafka.resources.limits.memory, "1100Mi");
+    assertNoRestart(decision, live);
   });
 
   it("waits if no pod has the fix, and then does not advise a restart by day", async () => {
