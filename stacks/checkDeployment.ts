@@ -122,7 +122,7 @@ async function runChecks(
   assertOptionsMatchSettings(wanted, options);
   const decision = await holdRestarts(previous, loaded, {
     now: new Date(),
-    keepsWaiting: confirmed?.held !== undefined,
+    keepsWaiting: request.keepsWaiting === true || confirmed?.held !== undefined,
     used: findUsedIdentities(previous, wanted, identity.former),
     listLiveObjects: () => lookups.listLiveObjects(wanted),
   });

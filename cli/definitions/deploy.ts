@@ -26,7 +26,7 @@ const preview: CommandDefinition = {
   summary: "Show what would change, and who is affected",
   details:
     "With both `--markdown` and `--json`, the command prints JSON with the fields `outcome`, `losesData`, " +
-    "`fingerprint` and `markdown`.",
+    "`fingerprint` and `markdown`. If a change waits for a maintenance window, it adds `pending` and `opensAt`.",
   stack: {},
   options: [
     SET_OPTION,

@@ -8,16 +8,16 @@ import type { OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
 import { findAffected } from "../affected/find.ts";
 import type { Affected } from "../affected/result.ts";
 import { losesData } from "../plan/dataLoss.ts";
-import { diffFingerprints } from "../plan/fingerprint.ts";
 import { formatObjectLabel } from "../plan/objectChanges.ts";
 import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
 import type { WatchOptions } from "./clusterWatchers.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
-import { DataLossError, NotApprovedError } from "./errors.ts";
+import { DataLossError, DeployError, NotApprovedError } from "./errors.ts";
 import { cancelKilledOperation, type PreparedStack, prepareStackForDeployment } from "./killed/cleanup.ts";
 import { withProgramProcess } from "./programProcess.ts";
 import type { OperationResult, Outputs, Step, UpResult } from "./results.ts";
-import { type DeployOptions, findCachedPreview, runOperation } from "./runOperation.ts";
+import { type DeployOptions, findCachedPreview, type RunOptions, runOperation } from "./runOperation.ts";
+import { combineDeployments, findApprovalError, KEEP_WAITING, previewAsApproved } from "./runs/approval.ts";
 import { runDeployment } from "./runs/deployment.ts";
 import { runPreview, runPreviewWithKafka } from "./runs/previews.ts";
 
@@ -32,7 +32,8 @@ export interface UpOptions extends DeployOptions {
   readonly dataLoss?: "refuse" | "allow";
   /**
    * The `fingerprint` of an approved preview. Any other plan is rejected with NotApprovedError before anything changes.
-   * A plan that loses data must still be allowed with `dataLoss`.
+   * A plan that loses data must still be allowed with `dataLoss`. If a change waits for a maintenance window, pass the same
+   * fingerprint again in the window.
    */
   readonly approved?: string;
   /**
@@ -100,8 +101,15 @@ async function reportUpToDate(plan: OperationResult, options: UpOptions): Promis
   };
 }
 
+/** The caller's listeners are meant for the deployment, and not for the previews that precede it. */
+const withoutListeners = (options: UpOptions): UpOptions & Pick<RunOptions, "onPlan"> => ({
+  ...options,
+  onEvent: () => undefined,
+  onPlan: undefined,
+});
+
 /** @returns undefined for a newly created stack, which has no data to lose */
-async function previewAndCheck(
+async function previewForChecks(
   stack: string,
   options: UpOptions,
   prepared: PreparedStack,
@@ -109,14 +117,7 @@ async function previewAndCheck(
   const { approved, expectNoChanges, checkPlan } = options;
   const isNew = (await prepared.opened?.catch(() => undefined))?.isNew === true;
   if (isNew && approved === undefined && !expectNoChanges && !checkPlan) return undefined;
-  const quiet = { ...options, onEvent: () => undefined, onPlan: undefined };
-  const plan = await (approved === undefined ? runPreview : runPreviewWithKafka)(stack, quiet, prepared);
-  const differs = approved === undefined ? [] : diffFingerprints(approved, plan.fingerprint ?? "");
-  if (differs.length > 0) throw new NotApprovedError(stack, differs, plan);
-  const dangerous = losesData(plan.steps);
-  if (dangerous.length > 0 && options.dataLoss !== "allow") throw new DataLossError(stack, dangerous);
-  checkPlan?.(plan);
-  return plan;
+  return (approved === undefined ? runPreview : runPreviewWithKafka)(stack, withoutListeners(options), prepared);
 }
 
 function assertNoNewDeletions(shown: OperationResult, current: OperationResult): void {
@@ -137,8 +138,41 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
   // A platform's plan binds only that platform. A program that cannot be served may also have other resources and platforms.
   const hasOtherResources = options.plan !== undefined && options.program === undefined;
   const ownPlan =
-    needsOwnPreview(options) || hasOtherResources ? await previewAndCheck(stack, options, prepared) : undefined;
-  if (options.plan && ownPlan) assertNoNewDeletions(options.plan, ownPlan);
+    needsOwnPreview(options) || hasOtherResources ? await previewForChecks(stack, options, prepared) : undefined;
+  const refusal = ownPlan && findApprovalError(ownPlan, options);
+  if (refusal === undefined) return deployCheckedPlan(stack, ownPlan, options, prepared);
+  if (options.plan) throw refusal;
+  const shown = await previewAsApproved(refusal, withoutListeners(options), prepared);
+  const first = await deployCheckedPlan(stack, shown, { ...options, request: KEEP_WAITING }, prepared);
+  return combineDeployments(first, await deployRemainder(stack, options, prepared));
+}
+
+/** Deploys the change that has waited in the approved plan, directly after the deployment of that plan. */
+async function deployRemainder(stack: string, options: UpOptions, prepared: PreparedStack): Promise<UpResult> {
+  try {
+    const plan = await runPreviewWithKafka(stack, withoutListeners(options), prepared);
+    const refusal = findApprovalError(plan, options);
+    if (refusal) throw refusal;
+    return await deployCheckedPlan(stack, plan, options, prepared);
+  } catch (error) {
+    if (error instanceof DeployError) error.markAsPartlyApplied();
+    throw error;
+  }
+}
+
+/** @param ownPlan the plan that `up` has previewed for its own checks */
+async function deployCheckedPlan(
+  stack: string,
+  ownPlan: OperationResult | undefined,
+  options: UpOptions & Pick<RunOptions, "request">,
+  prepared: PreparedStack,
+): Promise<UpResult> {
+  if (ownPlan) {
+    const dangerous = losesData(ownPlan.steps);
+    if (dangerous.length > 0 && options.dataLoss !== "allow") throw new DataLossError(stack, dangerous);
+    options.checkPlan?.(ownPlan);
+    if (options.plan) assertNoNewDeletions(options.plan, ownPlan);
+  }
   const latest = ownPlan ?? options.plan;
   // With `refresh` the engine must still run, because a preview does not save the refreshed state.
   if (latest?.isUpToDate && !options.refresh) return reportUpToDate(latest, options);

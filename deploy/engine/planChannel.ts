@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { NOW_ENV } from "../../stacks/maintenance/switches.ts";
 import {
   HANDOVER_FORMAT,
   PLAN_FOLDER_ENV,
@@ -17,7 +18,7 @@ import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { platformOfRolloutStash } from "../../stacks/state/read.ts";
 
 export interface PlanChannel {
-  /** The variables with which the program finds the channel. */
+  /** The variables with which the program finds the channel and follows the request. */
   readonly env: Readonly<Record<string, string>>;
   readonly onEvent: (event: EngineEvent) => void;
   /** Returns the plans that have arrived, ordered by the names of their platforms. */
@@ -95,7 +96,8 @@ export function openPlanChannel(options: PlanChannelOptions): PlanChannel {
     };
 
   return {
-    env: { [PLAN_FOLDER_ENV]: folder },
+    // The option `now` would override the request.
+    env: { [PLAN_FOLDER_ENV]: folder, ...(request.keepsWaiting && { [NOW_ENV]: "false" }) },
     onEvent: ({ resourcePreEvent }) => {
       if (resourcePreEvent === undefined) return;
       const { op, urn } = resourcePreEvent.metadata;

@@ -121,7 +121,7 @@ export interface OperationResult {
   readonly isUpToDate: boolean;
   /**
    * A token that identifies a preview's plan. `up({ approved })` applies exactly that plan, or fails before anything
-   * changes.
+   * changes. The token also covers a change that waits for a maintenance window, and stays valid for its deployment.
    */
   readonly fingerprint?: string;
   /**

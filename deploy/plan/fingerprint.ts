@@ -1,12 +1,14 @@
 /**
  * Computes a fingerprint, a token that identifies a preview's plan and can be stored, sent and compared. An approver
  * approves the fingerprint, and a deployment with it applies exactly that plan or nothing. Each part has its own
- * digest, so that an error can report which part changed.
+ * digest, so that an error can report which part changed. One more digest follows for each platform in which a change waits
+ * for a maintenance window (see heldApproval.ts).
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import type { AppliedSettingsByPath } from "../../stacks/state/appliedSettings.ts";
 import { isFinishedStashUrn, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
 import type { OperationResult } from "../engine/results.ts";
@@ -49,6 +51,17 @@ const sortKeys = (item: unknown): unknown =>
 export const createPlanFingerprint = (parts: Readonly<Record<FingerprintPart, unknown>>): string =>
   [FORMAT_VERSION, ...PART_NAMES.map((name) => digest(parts[name]))].join(".");
 
+/** A change that waits has the same digest as its deployment in the window. */
+const digestPlatformChange = ({ name, held, change }: PlatformPlan): string => digest([name, held?.change ?? change]);
+
+const listHeldDigests = (fingerprint: string): string[] => fingerprint.split(".").slice(PART_NAMES.length + 1);
+
+export const hasHeldChange = (fingerprint: string): boolean => listHeldDigests(fingerprint).length > 0;
+
+/** Whether the platform holds or deploys a change that waited in the plan with this fingerprint. */
+export const coversHeldChange = (fingerprint: string, platform: PlatformPlan): boolean =>
+  listHeldDigests(fingerprint).includes(digestPlatformChange(platform));
+
 /** Every account that can preview can list these kinds, so the approver and the deployer see the same changes to them. */
 const ALWAYS_VISIBLE_KINDS: readonly string[] = [
   "StatefulSet",
@@ -69,20 +82,28 @@ export function fingerprintPlan(
   const undone = preview.steps
     .flatMap((step) => findUndoneChanges(preview, step))
     .flatMap(({ kind, title, path }) => (ALWAYS_VISIBLE_KINDS.includes(kind) ? `${title} ${path}` : []));
-  return createPlanFingerprint({
+  const ofSteps = createPlanFingerprint({
     ...parts,
     target,
     versions: readVersions(pulumiVersion),
     steps: [steps, undone.sort()],
   });
+  const waiting = preview.platformPlans?.filter(({ held }) => held !== undefined) ?? [];
+  return [ofSteps, ...waiting.map(digestPlatformChange)].join(".");
 }
 
 /** Returns the parts that differ, or all parts if the approved fingerprint has a different format. */
 export function diffFingerprints(approved: string, now: string): FingerprintPart[] {
   const [before, after] = [approved.split("."), now.split(".")];
-  if (before[0] !== FORMAT_VERSION || before.length !== after.length) return PART_NAMES;
-  return PART_NAMES.filter((_, index) => before[index + 1] !== after[index + 1]);
+  if (before[0] !== FORMAT_VERSION || before.length <= PART_NAMES.length) return PART_NAMES;
+  const holdsOtherChange = listHeldDigests(approved).join() !== listHeldDigests(now).join();
+  return PART_NAMES.filter(
+    (part, index) => before[index + 1] !== after[index + 1] || (part === "settings" && holdsOtherChange),
+  );
 }
+
+/** Whether the part says where and with which software a plan was made, and not what the plan does. */
+export const isContextPart = (part: FingerprintPart): boolean => part === "target" || part === "versions";
 
 /** Returns the parts that differ among those that need no preview. */
 export function diffPlanContext(approved: string, target: unknown, pulumiVersion: string): FingerprintPart[] {
@@ -93,7 +114,7 @@ export function diffPlanContext(approved: string, target: unknown, pulumiVersion
     state: null,
     steps: null,
   });
-  return diffFingerprints(approved, now).filter((part) => part === "target" || part === "versions");
+  return diffFingerprints(approved, now).filter(isContextPart);
 }
 
 /** @param changed what the program has found to differ from the confirmed plan (see stacks/plan/confirmed.ts) */

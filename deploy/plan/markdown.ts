@@ -16,11 +16,11 @@ const comesLast = ({ kind, title }: PlanPart): boolean =>
  * Losses and deletions are always complete, and the other parts share the room that is left. If the complete parts alone need
  * more room than a comment has, the text is too long for GitHub: .github/scripts/comment.sh then refers to the run's log.
  */
-export function reviewMarkdown({ stack, outcome, parts, affected, fingerprint, losesData }: Review): string {
+export function reviewMarkdown({ stack, outcome, parts, affected, fingerprint, losesData, pending }: Review): string {
   const waits = parts.some((part) => part.title === PART_TITLES.pending) ? "; a restart waits for its window" : "";
   // Users have copies of the released plan.sh, which finds a loss only at the end of the title, and the fingerprint in line 3.
   const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : waits}`;
-  const approval = outcome === "changes" && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
+  const approval = (outcome === "changes" || pending) && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
   const clients = affectedMarkdown(affected);
   const complete = parts.filter(isNeverCut);
   const completeChars = complete.reduce((sum, part) => sum + formatPart(part, Infinity).length, clients.length);

@@ -25,12 +25,20 @@ export interface Review {
   readonly losesData: boolean;
   /** The total number of steps, which `Progress.done` counts towards. */
   readonly steps: number;
+  /**
+   * The change that waits for a maintenance window, even if the outcome is `unchanged`. The first line says until when. The
+   * fingerprint also approves its deployment in the window. Absent if nothing waits.
+   */
+  readonly pending?: readonly string[];
+  /** When the next window opens, as an ISO timestamp. Absent if nothing waits. */
+  readonly opensAt?: string;
 }
 
 /** Previews a stack for approval, without changing anything. */
 export async function review(stack: string, options: DeployOptions = {}): Promise<Review> {
   try {
     const plan = await preview(stack, options);
+    const [opensAt] = (plan.platformPlans ?? []).flatMap(({ held }) => held?.opensAt ?? []).sort();
     return {
       stack,
       outcome: plan.isUpToDate ? "unchanged" : "changes",
@@ -39,6 +47,8 @@ export async function review(stack: string, options: DeployOptions = {}): Promis
       fingerprint: plan.fingerprint,
       losesData: losses(plan).losesData || listUnconfirmedLosses(plan).length > 0,
       steps: plan.steps.filter((step) => !isComponentStep(step)).length,
+      ...(plan.pending && { pending: plan.pending }),
+      ...(opensAt !== undefined && { opensAt }),
     };
   } catch (error) {
     if (!(error instanceof RefusedByRuleError)) throw error;

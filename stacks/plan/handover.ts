@@ -24,6 +24,8 @@ export interface PlanRequest {
   readonly corrections?: readonly string[];
   /** The plans that somebody has seen, one for each platform. The deployment must keep to them. */
   readonly confirmed?: readonly PlatformPlan[];
+  /** Holds the restarts although a maintenance window is open, because the approved plan was made before it opened. */
+  readonly keepsWaiting?: boolean;
 }
 
 /** What the program tells the library about one platform. */

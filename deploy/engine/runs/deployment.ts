@@ -59,7 +59,7 @@ export async function runDeployment(
   const begun: PlatformPlan[] = [];
   const runOptions: RunOptions = {
     ...options,
-    ...(plan && { request: { confirmed: plan.platformPlans ?? [] } }),
+    ...(plan && { request: { ...options.request, confirmed: plan.platformPlans ?? [] } }),
     recreatesObjects: hasMissingObjects(plan?.platformPlans),
     onPlan: (platformPlan) => {
       begun.push(platformPlan);

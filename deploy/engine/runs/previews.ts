@@ -6,7 +6,7 @@ import { isRefreshConfigured } from "../refreshOption.ts";
 import type { OperationResult } from "../results.ts";
 import { type DeployOptions, type RunOptions, runOperation } from "../runOperation.ts";
 
-type PreviewOptions = DeployOptions & { readonly approved?: string };
+export type PreviewOptions = DeployOptions & Pick<RunOptions, "request"> & { readonly approved?: string };
 
 export const hasMissingObjects = (plans: readonly PlatformPlan[] = []): boolean =>
   plans.some(({ missingObjects }) => missingObjects.length > 0);
@@ -51,6 +51,6 @@ export async function runPreviewWithKafka(
   const first = await runPreview(stack, options, prepared);
   const recreatesObjects = hasMissingObjects(first.platformPlans);
   return completeWithKafka(first, options, (corrections) =>
-    previewOnce(stack, { ...options, recreatesObjects, request: { corrections } }, prepared),
+    previewOnce(stack, { ...options, recreatesObjects, request: { ...options.request, corrections } }, prepared),
   );
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mock } from "node:test";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { openPlanChannel } from "../../../deploy/engine/planChannel.ts";
-import { PLAN_FOLDER_ENV, type PlanRequest } from "../../../stacks/plan/handover.ts";
+import type { PlanRequest } from "../../../stacks/plan/handover.ts";
 import type { PlatformPlan } from "../../../stacks/plan/types.ts";
 import type { RolloutRecord } from "../../../stacks/state/read.ts";
 import { runWithMocks } from "../../support/mocks/world.ts";
@@ -27,7 +27,7 @@ async function run(stack: SettingsInput, lastOutputs: Outputs, request: PlanRequ
       refusals: channel.refusals().map(({ rule, path }) => `[${rule}] ${path}`),
     };
   } finally {
-    Reflect.deleteProperty(process.env, PLAN_FOLDER_ENV);
+    for (const name of Object.keys(channel.env)) Reflect.deleteProperty(process.env, name);
     channel.close();
     warn.mock.restore();
   }
@@ -86,6 +86,8 @@ describe("a deployment with a confirmed plan", function () {
     const plan = await previewOf(next, last);
     mock.timers.setTime(Date.parse("2027-01-05T02:01Z"));
     assert.match(plan.held?.lines[0] ?? "", /^waiting for the maintenance window/);
+    const repeated = await previewOf(next, last, { keepsWaiting: true });
+    assert.deepEqual([repeated.change, repeated.held?.change], [plan.change, plan.held?.change]);
     const bound = await outputsOf(next, last, { confirmed: [plan] });
     assert.match(String(bound["appliedShape"]), /^kafka\.heap = "1g"$/m);
     assert.match(String((await outputsOf(next, last))["appliedShape"]), /^kafka\.heap = "1200m"$/m);

@@ -1,0 +1,36 @@
+/**
+ * Extends the approval of a plan to the change that waited in it for a maintenance window. The approver has seen the settings,
+ * restarts and losses of that change, but not its steps, so the steps must do nothing that the settings do not explain.
+ */
+import type { PlatformPlan } from "../../stacks/plan/types.ts";
+import type { OperationResult, Step } from "../engine/results.ts";
+import { losesData } from "./dataLoss.ts";
+import { coversHeldChange } from "./fingerprint.ts";
+import { formatUndoneChanges } from "./manualChanges.ts";
+import { describeLossStep } from "./notices.ts";
+import { formatObjectLabel } from "./objectChanges.ts";
+import { findPlatformOfStep } from "./stepPlatform.ts";
+
+/**
+ * Lists what a later plan does in addition to deploying or holding the changes that waited in the approved plan.
+ * @param hasOwnProgram whether the program may have other resources than those of one platform
+ * @returns undefined if the later plan is not about those changes
+ */
+export function listUnapprovedEffects(
+  approved: string,
+  plan: OperationResult,
+  hasOwnProgram: boolean,
+): string[] | undefined {
+  const { platformPlans: platforms = [], steps } = plan;
+  const covered = platforms.filter((platform) => coversHeldChange(approved, platform));
+  const holdsOtherChange = platforms.some((platform) => platform.held && !covered.includes(platform));
+  if (covered.length === 0 || holdsOtherChange) return undefined;
+  const deploying = new Set<PlatformPlan | undefined>(covered.filter(({ held }) => held === undefined));
+  if (deploying.size === 0) return steps.length === 0 ? [] : undefined;
+  const isForeign = (step: Step): boolean => hasOwnProgram && !deploying.has(findPlatformOfStep(step, platforms));
+  return [
+    ...formatUndoneChanges(plan),
+    ...losesData(steps).map(describeLossStep),
+    ...steps.filter(isForeign).map((step) => `${step.op} ${formatObjectLabel(step)}`),
+  ];
+}
