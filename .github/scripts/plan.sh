@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Previews $STACK after a merge. The run's summary shows the plan, and whether the pull request showed the same fingerprint.
-# The output `fingerprint` is set only if there is something to apply.
+# The output `fingerprint` is set only if there is something to apply, at once or in a maintenance window.
 set -euo pipefail
 
 review="$RUNNER_TEMP/review.json"
@@ -22,7 +22,7 @@ read_field() {
 }
 
 status=0
-bash .github/scripts/kafka-platform.sh preview "$STACK" --markdown --json > "$review" || status=$?
+bash .github/scripts/kafka-platform.sh preview "$STACK" --markdown --json ${NOW:+--now} > "$review" || status=$?
 # A refused preview fails too, but prints a review that belongs in the summary.
 [[ $status == 0 || -s $review ]] || exit "$status"
 # The log gets the plan too, because GitHub drops a summary of more than 1 MiB.
@@ -30,8 +30,10 @@ read_field markdown string | tee -a "$GITHUB_STEP_SUMMARY" "$plan"
 [[ $status == 0 ]] || exit "$status"
 
 outcome=$(read_field outcome string)
-[[ $outcome != unchanged ]] || exit 0
-if [[ $outcome != changes ]]; then
+# A change that waits is not deployed yet, even if there is nothing to do before its window.
+pending=$(node -p 'String("pending" in require(process.argv[1]))' "$review")
+[[ $outcome != unchanged || $pending == true ]] || exit 0
+if [[ $outcome != changes && $outcome != unchanged ]]; then
   echo "::error::The preview's outcome is \"$outcome\", expected \"changes\" or \"unchanged\". Read the plan in the summary."
   exit 1
 fi
@@ -40,7 +42,7 @@ loses_data=$(read_field losesData boolean)
 
 # `up` would reject this plan too, but only after the reviewers have approved it.
 if [[ $loses_data == true && ${ALLOW_DATA_LOSS:-} != true ]]; then
-  remedy="The plan deletes data, so it was not applied. To apply it, run: gh workflow run apply.yml -f allow-data-loss=true"
+  remedy="The plan deletes data, so it was not applied. To apply it, run: gh workflow run apply.yml -f allow-data-loss=true${NOW:+ -f now=true}"
   printf '\n⚠️ **%s**\n' "$remedy" >> "$GITHUB_STEP_SUMMARY"
   echo "::error::$remedy"
   exit 3

@@ -16,7 +16,9 @@ export const WORKFLOW_FILES: readonly string[] = [
   ".github/scripts/kafka-platform.sh",
   ".github/scripts/plan.sh",
   ".github/scripts/team-files.sh",
+  ".github/scripts/window.sh",
   ".github/workflows/apply-stack.yml",
+  ".github/workflows/apply-window.yml",
   ".github/workflows/apply.yml",
   ".github/workflows/drift.yml",
   ".github/workflows/preview-stack.yml",
@@ -50,7 +52,7 @@ function chainApplyJobs(source: string, stacks: readonly string[]): string {
   const jobs = stacks.map((stack, index) =>
     (index === 0 ? first : later)
       .replace(/^ {2}\w+:/, `  ${ids[index] ?? ""}:`)
-      .replace(/(?<= needs: ).*/, ids[index - 1] ?? "")
+      .replace(/(?<= needs: ).*|(?<= needs\.)\w+/g, ids[index - 1] ?? "")
       .replace(/(?<= concurrency: apply-).*/, stack)
       .replace(/(?<= stack: ).*/, toYaml(stack)),
   );

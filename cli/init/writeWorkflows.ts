@@ -44,12 +44,15 @@ export function writeWorkflows(folder: string, create: CreateFile): WrittenWorkf
   return { written, different };
 }
 
+/** Matches the variable that enables a workflow. apply-stack.yml lists no stacks, and reads APPLY_IN_WINDOWS only in its steps. */
+const SWITCH = /vars\.(?:PREVIEW_PULL_REQUESTS|APPLY_AFTER_MERGE|DETECT_DRIFT)\b|if: vars\.APPLY_IN_WINDOWS\b/;
+
 /** Returns the package's workflows in the project that list stacks, but not this stack. */
 function findWorkflowsWithoutStack(folder: string, stack: string): string[] {
   return WORKFLOW_FILES.filter((path) => {
     const text = readText(join(folder, path));
     // The project may have an unrelated workflow with the same name.
-    if (!/vars\.(?:PREVIEW_PULL_REQUESTS|APPLY_AFTER_MERGE|DETECT_DRIFT)\b/.test(text)) return false;
+    if (!SWITCH.test(text)) return false;
     const listed = (text.match(/(?<=^ +stack:).*/gm) ?? []).flatMap((line) => line.split(/[^\w.-]+/));
     return !listed.includes(stack);
   });

@@ -64,11 +64,12 @@ describe("workflows", () => {
       teams: "PREVIEW_PULL_REQUESTS",
       drift: "DETECT_DRIFT",
       apply: "APPLY_AFTER_MERGE",
+      "apply-window": "APPLY_IN_WINDOWS",
     };
     for (const [name, variable] of Object.entries(switches)) {
       for (const job of Object.values(workflow(`${name}.yml`).jobs)) {
-        // A job without a condition is skipped together with the job that it needs.
-        if (job.needs === undefined || job.if !== undefined)
+        // A job that needs another job is skipped together with that job (see windowWorkflows.test.ts).
+        if (job.needs === undefined)
           assert.match(job.if ?? "", new RegExp(`^vars\\.${variable} == 'true'(?: && [^|]+)?$`), name);
       }
     }
@@ -126,7 +127,10 @@ describe("workflows", () => {
     assert.deepEqual(Object.keys(workflow("apply.yml").jobs), STACKS);
     const { apply } = workflow("apply-stack.yml").jobs;
     assert.match(apply?.environment ?? "", /^apply-/);
-    assert.match(apply?.steps.at(-1)?.run ?? "", / up "\$STACK" --approved "\$FINGERPRINT"/);
+    assert.match(
+      apply?.steps.find(({ name }) => name === "Apply")?.run ?? "",
+      / up "\$STACK" --approved "\$FINGERPRINT"/,
+    );
   });
 });
 
@@ -287,6 +291,21 @@ describeOnLinux("the workflows' scripts", () => {
     const [unchanged, refused] = [run(plan, { ...PLAN, outcome: "unchanged" }), run(plan, REFUSAL)];
     assert.deepEqual([unchanged.status, unchanged.output, refused.status, refused.output], [0, "", 3, ""]);
     assert.equal(refused.summary, reviewMarkdown(REFUSAL));
+  });
+
+  it("do not count a change as deployed while it waits, even if the plan is unchanged", () => {
+    const waiting: Review = { ...PLAN, outcome: "unchanged", pending: ["waiting for the maintenance window"] };
+    const { status, output, heading } = run(plan, waiting);
+    assert.deepEqual([status, output], [0, "fingerprint=1.a-b.c_d\n"]);
+    assert.match(heading, /Fingerprint: `1\.a-b\.c_d`/);
+  });
+
+  it("ignore the windows in both the plan and the deployment if the run asks for that", () => {
+    assert.deepEqual(
+      [plan, apply].map((step) => run(step, PLAN, { NOW: "yes", FINGERPRINT: "1.a" }).words),
+      ["preview a/b/prod --markdown --json --now", "up a/b/prod --approved 1.a --now"],
+    );
+    assert.match(run(plan, { ...PLAN, losesData: true }, { NOW: "yes" }).log, /allow-data-loss=true -f now=true$/m);
   });
 
   it("decide from the fields of the preview, whatever its Markdown says", () => {

@@ -56,7 +56,7 @@ describe("the workflows that init writes", () => {
     addStacks("eu.prod", "2025", "shop", "true", "west-dev");
     createAllOrNothing((create) => writeWorkflows(folder, create));
     const stacks = ["west-dev", "2025", "shop", "true", "eu.prod"];
-    for (const name of ["preview.yml", "teams.yml", "drift.yml"])
+    for (const name of ["preview.yml", "teams.yml", "drift.yml", "apply-window.yml"])
       assert.deepEqual(Object.values(jobs(name))[0]?.strategy?.matrix.stack, stacks, name);
     const [ids, chain] = [Object.keys(jobs("apply.yml")), Object.values(jobs("apply.yml"))];
     for (const id of ids) assert.match(id, /^[a-z][\w-]*$/);
@@ -64,6 +64,8 @@ describe("the workflows that init writes", () => {
       chain.map((job) => [job.with?.stack, job.concurrency, job.needs ?? job.if]),
       stacks.map((stack, index) => [stack, `apply-${stack}`, ids[index - 1] ?? "vars.APPLY_AFTER_MERGE == 'true'"]),
     );
+    for (const job of chain.slice(1))
+      assert.deepEqual(job.if?.match(/(?<=needs\.)[\w-]+/g), [job.needs, job.needs], job.if);
   });
 
   async function init(words: string, cwd = folder): Promise<string> {
@@ -74,7 +76,7 @@ describe("the workflows that init writes", () => {
   const hasWorkflows = (): boolean => existsSync(join(folder, ".github"));
 
   it("come with a new project, and after their deletion only on request", async () => {
-    assert.match(await init("shop"), /^wrote 11 files in \.github\/$[^]*do nothing until you enable them/m);
+    assert.match(await init("shop"), /^wrote 13 files in \.github\/$[^]*do nothing until you enable them/m);
     assert.deepEqual(Object.keys(jobs("apply.yml")), ["shop"]);
     assert.match(await init("shop --workflows"), /workflows are up to date/);
     rmSync(join(folder, ".github"), { recursive: true });
@@ -97,7 +99,7 @@ describe("the workflows that init writes", () => {
     const output = await init("shop");
     assert.deepEqual(WORKFLOW_FILES.map(read), before);
     const listed = output.match(/(?<=^ {2})\.github.*/gm) ?? [];
-    assert.equal(listed.length, 4);
+    assert.equal(listed.length, 5);
     for (const path of listed) rmSync(join(folder, path));
     await init(/(?<=run: npx kafka-platform init ).*/.exec(output)?.[0] ?? assert.fail(output));
     for (const path of listed) assert.match(read(path), /stack: \[?shop\b(?!-)/, path);
