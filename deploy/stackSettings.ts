@@ -11,8 +11,8 @@ import { listSettingOverrides, type SettingOverrides } from "../stacks/settings/
 import type { LoadedSettings } from "../stacks/settings/load.ts";
 import { loadSettingsOnce } from "../stacks/settings/loadOnce.ts";
 import { createTeamFileReader } from "../stacks/settings/teams/files.ts";
-import type { AppliedSettingsByPath } from "../stacks/state/appliedSettings.ts";
-import { keepAutomaticSettings } from "../stacks/state/automaticSettings.ts";
+import { type AppliedSettingsByPath, readAppliedValue } from "../stacks/state/appliedSettings.ts";
+import { keepAutomaticSettings, podDefaultsOverride } from "../stacks/state/automaticSettings.ts";
 import { keepAppliedQuorumKind, pinKafkaReleaseLine } from "../stacks/state/pinnedDefaults.ts";
 
 /** Returns values, by path, for settings that a stack file omits and that a deployment would choose by itself. */
@@ -97,7 +97,10 @@ export function loadRunningStackSettings(
   applied: AppliedSettingsByPath,
   source: StackSettingsSource = {},
 ): Settings {
-  const choose: SettingChooser = (stackFile) => pinKafkaReleaseLine(stackFile, applied);
+  const choose: SettingChooser = (stackFile) => ({
+    ...pinKafkaReleaseLine(stackFile, applied),
+    ...podDefaultsOverride(stackFile, readAppliedValue(applied, "podDefaults")),
+  });
   const { settings } = loadStackSettings(stack, { ...source, choose });
   return keepAutomaticSettings(keepAppliedQuorumKind(settings, applied), applied);
 }

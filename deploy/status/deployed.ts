@@ -2,9 +2,12 @@
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
-import { describeNextStep, type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../steps/statuses.ts";
+import { loadRunningStackSettings } from "../stackSettings.ts";
+import { describeNextStep, readProcedureStatuses, stepCommandOf } from "../steps/statuses.ts";
+import type { ProcedureStatus } from "../steps/unapplied.ts";
 import type { StatusContext } from "./context.ts";
-import { determineProgress } from "./deploymentProgress.ts";
+import { determineProgress, readPreviousRecords } from "./deploymentProgress.ts";
+import { findHeldChanges, type HeldChanges } from "./pending.ts";
 import { type ExportedResource, exportState, readHistory, stackOutputsOf } from "./pulumiState.ts";
 import type { ChangeStatus, DeploymentProgress } from "./report.ts";
 
@@ -26,13 +29,6 @@ export interface Deployment {
   readonly heldChanges?: HeldChanges | undefined;
 }
 
-/** The changes that the last deployment has held back for a maintenance window. */
-export interface HeldChanges {
-  readonly lines: readonly string[];
-  /** The time of that deployment, as an ISO timestamp. */
-  readonly heldAt: string | undefined;
-}
-
 export async function readDeployment(context: StatusContext, options: EngineOptions): Promise<Deployment> {
   const { stack, settings, skip } = context;
   const query = { ...options, timeoutMs: 2 * context.timeoutMs };
@@ -42,9 +38,7 @@ export async function readDeployment(context: StatusContext, options: EngineOpti
   const { resources = [] } = state;
   const droppedResources = progress === "finished" ? listDroppedResources(resources) : [];
   const { appliedShape, pending } = stackOutputsOf(state);
-  const heldAt = history?.find(({ kind }) => kind === "update")?.endTime ?? state.manifest?.time;
-  const heldChanges = Array.isArray(pending) ? { lines: pending.map(String), heldAt } : undefined;
-  const deployment = { progress, objects: listPlatformObjects(resources), droppedResources, heldChanges, changes: [] };
+  const deployment = { progress, objects: listPlatformObjects(resources), droppedResources, changes: [] };
   const values = parseAppliedOutput(appliedShape);
   if (values === undefined) return deployment;
   const applied = restoreAppliedSettings(values, settings);
@@ -52,9 +46,13 @@ export async function readDeployment(context: StatusContext, options: EngineOpti
     skip("multi-step changes")(applied);
     return deployment;
   }
-  const procedures = readProcedureStatuses(stack, appliedShape, undefined, requireStackFile(stack, options.configFile));
-  const underWay = procedures.filter(({ isUnderWay }) => isUnderWay);
-  return { ...deployment, applied, changes: underWay.map((procedure) => describeProcedure(procedure, context)) };
+  const [file, previous] = [requireStackFile(stack, options.configFile), readPreviousRecords(state)];
+  const procedures = readProcedureStatuses(stack, appliedShape, undefined, file, previous);
+  const changes = procedures.filter(({ isUnderWay }) => isUnderWay).map((each) => describeProcedure(each, context));
+  if (!Array.isArray(pending)) return { ...deployment, applied, changes };
+  const heldAt = history?.find(({ kind }) => kind === "update")?.endTime ?? state.manifest?.time;
+  const wanted = loadRunningStackSettings(stack, previous.applied ?? values, { dir: options.workDir, file });
+  return { ...deployment, applied, changes, heldChanges: findHeldChanges(previous, wanted, heldAt, new Date()) };
 }
 
 /** A custom program may have other resources and named platforms, and those may be in another Kubernetes cluster. */

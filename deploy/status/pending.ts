@@ -1,9 +1,45 @@
-/** Tells whether the changes that wait for a maintenance window are due. Only another deployment applies them. */
-import { isWindowOpen, type Maintenance, nextWindowStart } from "../../components/maintenance/windows.ts";
+/** Lists the changes that wait for a maintenance window, and tells whether they are due. Only another deployment applies them. */
+import {
+  formatWindowTime,
+  isWindowOpen,
+  type Maintenance,
+  nextWindowStart,
+} from "../../components/maintenance/windows.ts";
+import type { Settings } from "../../components/settings.ts";
+import { describeHeldChange } from "../../stacks/maintenance/pending.ts";
+import { listDeployedSettings } from "../../stacks/maintenance/runningSettings.ts";
+import type { PreviousUpdate } from "../../stacks/state/read.ts";
 import type { StatusContext } from "./context.ts";
-import type { HeldChanges } from "./deployed.ts";
 import { formatInterval } from "./format.ts";
 import type { PendingStatus, PlatformStatus, StatusFinding } from "./report.ts";
+
+/** The changes that the last deployment has held back for a maintenance window, and that the stack file still asks for. */
+export interface HeldChanges {
+  readonly lines: readonly string[];
+  /** The names of the StatefulSets whose pods restart in the window. */
+  readonly nodeSets: readonly string[];
+  /** The time of that deployment, as an ISO timestamp. */
+  readonly heldAt: string | undefined;
+}
+
+/**
+ * Compares the stack file with the applied settings. The lines that the last deployment stored are not used, because they
+ * outlive an edit of the stack file, a failed deployment and the window that they name.
+ */
+export function findHeldChanges(
+  previous: PreviousUpdate,
+  wanted: Settings,
+  heldAt: string | undefined,
+  now: Date,
+): HeldChanges | undefined {
+  const [applied] = listDeployedSettings(previous, wanted);
+  if (applied === undefined) return undefined;
+  const { maintenance } = wanted;
+  const start = isWindowOpen(maintenance, now) ? undefined : nextWindowStart(maintenance, now);
+  const until = start ? `the maintenance window on ${formatWindowTime(maintenance, start)}` : "the next deployment";
+  const { lines, nodeSets } = describeHeldChange(applied, wanted, { until, opensAt: (start ?? now).toISOString() });
+  return nodeSets.length > 0 ? { lines, nodeSets, heldAt } : undefined;
+}
 
 /** @param maintenance the windows of the stack file, because the next deployment uses those */
 export function summarizePending(
@@ -11,7 +47,7 @@ export function summarizePending(
   maintenance: Maintenance,
   now: Date,
 ): PendingStatus | undefined {
-  if (!held?.lines.length) return undefined;
+  if (held === undefined) return undefined;
   const { lines, heldAt } = held;
   if (maintenance.windows.length === 0) return { lines, window: "none" };
   if (isWindowOpen(maintenance, now)) return { lines, window: "open" };

@@ -139,7 +139,7 @@ export interface RepairStatus {
 }
 
 export interface PendingStatus {
-  /** The stack output `pending`, whose first line tells which window the last deployment expected. */
+  /** The description for people, in the format of the stack output `pending`. Its first line tells until when the changes wait. */
   readonly lines: readonly string[];
   /** `missed` means that a window has opened and closed since the last deployment, and `none` that the stack file has no windows. */
   readonly window: "ahead" | "open" | "missed" | "none";

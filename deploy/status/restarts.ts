@@ -52,20 +52,47 @@ export const describeRollingRestarts = (objects: RestartObjects): ChangeStatus[]
     isRestarting ? [{ kind: "restart", message: `Rolling restart of ${name}: ${done} of ${total} pods done.` }] : [],
   );
 
-/** Returns a warning about the outdated pods that no running restart covers. */
+/**
+ * Returns the warnings about the outdated pods that no running restart covers.
+ * @param waitingSets the StatefulSets whose new template waits for a maintenance window
+ */
 export function describeOutdatedPods(
   objects: RestartObjects,
   progress: DeploymentProgress,
+  waitingSets: readonly string[],
   { command }: Pick<StatusContext, "command">,
 ): StatusFinding[] {
-  const names = compareRevisions(objects)
-    .flatMap(({ outdated, isRestarting }) => (isRestarting ? [] : outdated))
-    .flatMap(({ metadata }) => (metadata?.deletionTimestamp ? [] : (metadata?.name ?? [])));
-  if (names.length === 0) return [];
-  const [verb, owner, object] = names.length === 1 ? ["has", "its", "it"] : ["have", "their", "them"];
-  const message = `${summarizeList(names, 6)} ${verb} another pod template than ${owner} StatefulSet.`;
+  const sets = compareRevisions(objects).filter(({ isRestarting }) => !isRestarting);
+  const warn = (
+    selected: readonly SetRevisions[],
+    advise: (object: string) => Omit<StatusFinding, "message">,
+  ): StatusFinding[] => {
+    const names = selected
+      .flatMap(({ outdated }) => outdated)
+      .flatMap(({ metadata }) => (metadata?.deletionTimestamp ? [] : (metadata?.name ?? [])));
+    if (names.length === 0) return [];
+    const [verb, owner, object] = names.length === 1 ? ["has", "its", "it"] : ["have", "their", "them"];
+    return [
+      {
+        message: `${summarizeList(names, 6)} ${verb} another pod template than ${owner} StatefulSet.`,
+        ...advise(object),
+      },
+    ];
+  };
   // The template of a failed deployment may be the reason for the failure.
-  return progress === "unfinished" || progress === "running"
-    ? [{ message, detail: `Finish the deployment first, because it may restart ${object} or restore the template.` }]
-    : [{ message, detail: `To restart ${object}, run:`, command: command("restart", "--outdated") }];
+  if (progress === "unfinished" || progress === "running")
+    return warn(sets, (object) => ({
+      detail: `Finish the deployment first, because it may restart ${object} or restore the template.`,
+    }));
+  // A restart before the window would give the pods a template that the stack file no longer wants.
+  const waiting = sets.filter(({ name, outdated }) => waitingSets.includes(name) && outdated.length > 0);
+  const others = sets.filter((set) => !waiting.includes(set));
+  const restart = (object: string): Omit<StatusFinding, "message"> =>
+    waiting.length > 0
+      ? { detail: `Restart ${object} after the pending changes have been deployed.` }
+      : { detail: `To restart ${object}, run:`, command: command("restart", "--outdated") };
+  return [
+    ...warn(waiting, (object) => ({ detail: `The deployment of the pending changes restarts ${object}.` })),
+    ...warn(others, restart),
+  ];
 }

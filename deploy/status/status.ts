@@ -156,7 +156,7 @@ export async function collectStatus(
     ...findWarnings(facts, context),
     ...findRepairWarnings(facts, repairView, context),
     ...findDueDeployment(facts, context),
-    ...describeOutdatedPods(workloads, facts.deployment, context),
+    ...describeOutdatedPods(workloads, facts.deployment, deployment?.heldChanges?.nodeSets ?? [], context),
     ...listeners.warnings,
     ...routes.warnings,
     ...delivery.warnings,

@@ -4,11 +4,14 @@ import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
-import { restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
-import { parseAppliedOutput } from "../../stacks/state/read.ts";
+import { type AppliedSettingsByPath, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import { interruptedDeploymentSettings } from "../../stacks/state/history.ts";
+import { unfinishedNodeSettings } from "../../stacks/state/interrupted.ts";
+import { type PreviousUpdate, parseAppliedOutput } from "../../stacks/state/read.ts";
 import { requireStackFile } from "../engine/engine.ts";
 import { loadRunningStackSettings } from "../stackSettings.ts";
-import { listMultiStepProcedures, type MultiStepProcedure, type ProcedureStep, type SettingChange } from "./steps.ts";
+import type { ProcedureStep, SettingChange } from "./steps.ts";
+import { listProcedureStatuses, type ProcedureStatus } from "./unapplied.ts";
 
 export interface NextStepSelection {
   /** The procedure's name, such as `security` or `user/billing`. */
@@ -19,15 +22,10 @@ export interface NextStepSelection {
   readonly stack?: string;
 }
 
-/** A stack's progress in a change that takes several deployments. */
-export interface ProcedureStatus extends MultiStepProcedure {
-  /** Set if the stack file is ahead of the applied settings, because the last deployment failed or has not run yet. */
-  readonly isAhead?: true;
-}
-
 /**
  * Returns a stack's progress in each change that takes several deployments.
  * @param applied the stack's `appliedShape` output
+ * @param previous the records in the stack's state, which tell whether a later deployment has begun
  * @throws Error if the stack has never been deployed
  */
 export function readProcedureStatuses(
@@ -35,50 +33,27 @@ export function readProcedureStatuses(
   applied: unknown,
   towards?: SecurityMode,
   file = requireStackFile(stack),
+  previous: PreviousUpdate = {},
 ): readonly ProcedureStatus[] {
   const values = parseAppliedOutput(applied);
   if (values === undefined)
     throw new Error(
       `Stack "${stack}" has never been deployed. Its first deployment can use any settings, without steps.`,
     );
-  const settings = loadRunningStackSettings(stack, values, { file });
-  const previous = restoreAppliedSettings(values, settings);
-  if (previous instanceof Error) throw previous;
-  const appliedSettings = { ...previous, kubernetes: settings.kubernetes };
-  const before = listMultiStepProcedures(appliedSettings, towards);
-  return listMultiStepProcedures(settings, towards).map((procedure) => {
-    const appliedState = before.find(({ name }) => name === procedure.name)?.now;
-    return appliedState === undefined || appliedState === procedure.now
-      ? procedure
-      : unappliedStatus(procedure, appliedState, appliedSettings);
-  });
+  const wanted = loadRunningStackSettings(stack, values, { file });
+  const restore = (stored: AppliedSettingsByPath): Settings => {
+    const restored = restoreAppliedSettings(stored, wanted);
+    if (restored instanceof Error) throw restored;
+    return { ...restored, kubernetes: wanted.kubernetes };
+  };
+  // If a deployment fails after Kafka has got its settings, the record of the applied settings is newer than the output.
+  const begun = [
+    previous.applied ?? values,
+    ...interruptedDeploymentSettings(previous),
+    ...unfinishedNodeSettings(previous),
+  ];
+  return listProcedureStatuses({ wanted, applied: restore(values), begun: begun.map(restore) }, towards);
 }
-
-/**
- * Returns the status of a step that is written but not applied, which the same command resumes. An upgrade can always
- * return to the applied values, because anything that was already upgraded stays upgraded.
- */
-const unappliedStatus = (
-  { name, now }: MultiStepProcedure,
-  appliedState: string,
-  { kafka }: Settings,
-): ProcedureStatus => ({
-  name,
-  now: `the stack file has "${now}", but "${appliedState}" is deployed`,
-  isUnderWay: true,
-  isAhead: true,
-  forward: { does: "deploys the current stack file", changes: [] },
-  back:
-    name !== "upgrade"
-      ? undefined
-      : {
-          does: `keeps ${appliedState}`,
-          changes: [
-            [["kafka", "version"], kafka.version],
-            [["kafka", "metadataVersion"], kafka.metadataVersion],
-          ],
-        },
-});
 
 /** Returns the command that takes the next step of a procedure, and its argument after the stack. */
 export function stepCommandOf(name: string): readonly [command: "upgrade" | "rotate" | "migrate", argument?: string] {
@@ -128,15 +103,48 @@ export function selectNextStep(
     const names = statuses.map((status) => status.name).join(", ");
     throw new Error(`${JSON.stringify(name)} does not apply to this stack. Choose one of these: ${names}.`);
   }
+  // Every deployment of the stack file would first have to get past the step that has failed.
+  const failed = found.isAhead ? undefined : statuses.find(({ hasBegun }) => hasBegun);
+  if (failed) throw new Error(describeFailedStep(failed, stack));
   const step = back ? found.back : found.forward;
-  const unapplied = found.isAhead && step !== undefined ? undefined : statuses.find(({ isAhead }) => isAhead);
-  if (unapplied)
-    throw new Error(
-      `${unapplied.name}: ${unapplied.now}. Apply it first: ${commandLine(stepCommandOf(unapplied.name).toSpliced(1, 0, stack).join(" "))}`,
-    );
   if (step !== undefined) return step;
+  if (found.hasBegun)
+    throw new Error(
+      `${name}: ${found.now}. A deployment has begun this step, so it may have taken effect, and it has no step back. ` +
+        `To see how far that deployment got, run: ${commandLine(`status ${stack}`)}`,
+    );
   const problem = `There is no step ${back ? "back" : "to take"} for ${name}. Its state is: ${found.now}.`;
   throw new Error(back && name === "upgrade" ? `${problem}\n${describeManualRollback(stack)}` : problem);
+}
+
+function describeFailedStep({ name, now, back, isGoingBack }: ProcedureStatus, stack: string): string {
+  const command = commandLine(stepCommandOf(name).toSpliced(1, 0, stack).join(" "));
+  return [
+    `${name}: ${now}. The deployment of that step has not finished, so no other step can follow it.`,
+    `To finish it, run: ${command}${isGoingBack ? " --back" : ""}`,
+    ...(back && !isGoingBack ? [`To abandon it, run: ${command} --back`] : []),
+  ].join("\n");
+}
+
+/**
+ * Warns that the step of a command that has succeeded is not deployed. Returns undefined if it is deployed.
+ * @param statuses the statuses after the deployment
+ * @param flags the flags that select the stack's cluster, such as `--local`
+ */
+export function describeWaitingStep(
+  statuses: readonly ProcedureStatus[],
+  { name, stack = "<stack>" }: NextStepSelection,
+  flags = "",
+): string | undefined {
+  const found = statuses.find((status) => status.name === name);
+  if (!found?.isAhead) return undefined;
+  const up = commandLine(`up ${stack} ${flags}`.trimEnd());
+  return [
+    "The step was not deployed. It is in the stack file, and waits for the maintenance window.",
+    "Whatever follows this step must wait too, such as restarting clients or deleting Secrets.",
+    `To deploy the step, run this command in the window, or with --now: ${up}`,
+    ...(found.isGoingBack ? [] : ["To remove the step from the stack file, repeat your command with --back."]),
+  ].join("\n");
 }
 
 /** The state does not record the release that ran before a completed upgrade, so only the user can choose it. */

@@ -45,6 +45,8 @@ export interface MultiStepProcedure {
   readonly name: string;
   /** A description of the stack's current stage. */
   readonly now: string;
+  /** The stack file values of the current stage. */
+  readonly values: readonly SettingChange[];
   /** Whether the procedure has started but not finished. */
   readonly isUnderWay: boolean;
   /** The next step, or undefined if there is nothing to do. */
@@ -87,6 +89,7 @@ function securityProcedure(settings: Settings, targetMode?: SecurityMode): Multi
   return {
     name: "security",
     now: alongside === null ? used.mode : `${used.mode}, with a second set of listeners for ${alongside.mode}`,
+    values: listenerValues(open),
     isUnderWay: alongside !== null,
     forward: isAtTarget ? undefined : listenerStep(open, nextSecurityStep(open, target)),
     back:
@@ -95,6 +98,14 @@ function securityProcedure(settings: Settings, targetMode?: SecurityMode): Multi
         : listenerStep(open, nextSecurityStep(open, used.mode === target ? alongside.mode : used.mode)),
   };
 }
+
+const listenerValues = ({ used, alongside }: ListenerModeState): SettingChange[] => [
+  [["security", "mode"], used.mode],
+  ...(["client", "replication", "controller"] as const).map(
+    (listener): SettingChange => [["listeners", listener, "port"], used.listeners[listener].port],
+  ),
+  [["security", "alongside"], alongside],
+];
 
 function listenerStep(before: ListenerModeState, { used, alongside }: ListenerModeState): ProcedureStep {
   const ports = ({ client }: ListenerModeState["used"]["listeners"]) => `port ${client.port}`;
@@ -110,13 +121,7 @@ function listenerStep(before: ListenerModeState, { used, alongside }: ListenerMo
     ...(closesListeners && {
       preparation: `restart all clients with the settings for ${used.mode}, on ${ports(used.listeners)}`,
     }),
-    changes: [
-      [["security", "mode"], used.mode],
-      ...(["client", "replication", "controller"] as const).map(
-        (listener): SettingChange => [["listeners", listener, "port"], used.listeners[listener].port],
-      ),
-      [["security", "alongside"], alongside],
-    ],
+    changes: listenerValues({ used, alongside }),
   };
 }
 
@@ -135,17 +140,19 @@ function rotationProcedure<State extends RotationState<string>>(
   path: SettingChange[0],
   { now, next, does, preparation = {} }: RotationSteps<State>,
 ): MultiStepProcedure {
+  const valuesOf = ({ generation, rotation }: State): SettingChange[] => [[path, { generation, rotation }]];
   const step = (state: State | undefined): ProcedureStep | undefined =>
     state && {
       does: does[state.rotation] ?? "",
       preparation: preparation[state.rotation],
-      changes: [[path, { generation: state.generation, rotation: state.rotation }]],
+      changes: valuesOf(state),
       ...(state.rotation === "done" && state.generation === now.generation ? { forGood: true as const } : {}),
     };
   const [forward, back] = next;
   return {
     name,
     now: formatRotationState(now),
+    values: valuesOf(now),
     isUnderWay: now.rotation !== "done",
     forward: step(forward),
     back: step(back),
@@ -221,6 +228,7 @@ const userProcedures = ({ users: { items } }: Settings): MultiStepProcedure[] =>
       return {
         name: `user/${user}`,
         now: `${what}${generationSuffix(generation)}${keepPrevious ? `, the old ${what} ${is} still valid` : ""}`,
+        values: credentialChange({ generation, keepPrevious }),
         isUnderWay: keepPrevious,
         forward: keepPrevious
           ? {
@@ -249,21 +257,24 @@ const STAGE_DESCRIPTIONS: Readonly<Record<MigrationStage, string>> = {
 /** The metadata is copied only when the stack first reaches dual-write. */
 const RETURN_TO_DUAL_WRITE = "restarts the brokers in ZooKeeper mode, while the KRaft controllers keep leading";
 
+const stageValues = (stage: MigrationStage): SettingChange[] => [
+  [["coordination", "mode"], stage === "done" ? "kraft" : "zookeeper"],
+  [["coordination", "phase"], stage === "done" ? undefined : stage],
+];
+
 function kraftProcedure({ coordination }: Settings): MultiStepProcedure {
   const stage = currentMigrationStage(coordination);
   const { forward, back, forGood } = MIGRATION_TRANSITIONS[stage];
   const step = (to: MigrationStage | undefined): ProcedureStep | undefined =>
     to && {
       does: stage === "brokers-kraft" && to === "dual-write" ? RETURN_TO_DUAL_WRITE : STAGE_DESCRIPTIONS[to],
-      changes: [
-        [["coordination", "mode"], to === "done" ? "kraft" : "zookeeper"],
-        [["coordination", "phase"], to === "done" ? undefined : to],
-      ],
+      changes: stageValues(to),
     };
   const next = step(forward);
   return {
     name: "kraft",
     now: formatStageSetting(stage),
+    values: stageValues(stage),
     isUnderWay: stage !== "zookeeper",
     forward: next && forGood ? { ...next, forGood } : next,
     back: step(back),
@@ -274,12 +285,14 @@ function kraftProcedure({ coordination }: Settings): MultiStepProcedure {
 function quorumProcedures({ coordination, kafka }: Settings): MultiStepProcedure[] {
   const now = coordination.quorum ?? "static";
   if (!requireKafkaVersionInfo(kafka.version).dynamicQuorum) return [];
-  if (now === "dynamic") return [{ name: "quorum", now, isUnderWay: false }];
+  const values: SettingChange[] = [[["coordination", "quorum"], coordination.quorum ?? undefined]];
+  if (now === "dynamic") return [{ name: "quorum", now, values, isUnderWay: false }];
   const isPrepared = now === "prepared";
   return [
     {
       name: "quorum",
       now: isPrepared ? "prepared: the voters are recorded in the metadata log" : "static",
+      values,
       isUnderWay: isPrepared,
       forward: isPrepared
         ? {
@@ -305,6 +318,10 @@ function controllerProcedures({ coordination, controllers: { mode, joining } }: 
     {
       name: "controllers",
       now: isJoining ? "dedicated controllers vote, and the brokers still have the controller role" : "combined",
+      values: [
+        [["controllers", "mode"], mode],
+        [["controllers", "joining"], joining],
+      ],
       isUnderWay: isJoining,
       forward: {
         does: isJoining
@@ -343,6 +360,10 @@ function upgradeProcedure({
   return {
     name: "upgrade",
     now: `Kafka ${version}${mode === "kraft" ? `, metadata version ${metadataVersion}` : ""}`,
+    values: [
+      [["kafka", "version"], version],
+      [["kafka", "metadataVersion"], metadataVersion],
+    ],
     isUnderWay: isBehind,
     forward: isBehind ? finalise() : isOlder ? binaries() : undefined,
   };

@@ -1,21 +1,26 @@
 /** Implements `upgrade`, `rotate` and `migrate`, which take the next step of a change that needs several deployments. */
 
-import { stackFilePath } from "../../../deploy/engine/engine.ts";
+import { colorsFor } from "../../../deploy/colors.ts";
+import { type EngineOptions, requireStackFile, stackFilePath } from "../../../deploy/engine/engine.ts";
 import { assertStackUnlocked } from "../../../deploy/engine/killed/stackLock.ts";
 import * as operations from "../../../deploy/engine/operations.ts";
+import { readPreviousRecords } from "../../../deploy/status/deploymentProgress.ts";
+import { exportState, stackOutputsOf } from "../../../deploy/status/pulumiState.ts";
 import { applyProcedureStep } from "../../../deploy/steps/applyStep.ts";
 import { withEditedCopy } from "../../../deploy/steps/stackFileCopy.ts";
 import {
   describeThisStep,
+  describeWaitingStep,
   formatProcedureStatuses,
   formatSettingChanges,
   readProcedureStatuses,
   selectNextStep,
 } from "../../../deploy/steps/statuses.ts";
+import type { ProcedureStatus } from "../../../deploy/steps/unapplied.ts";
 import { replaceStackVolumes, type UserPrompts } from "../../../deploy/steps/volumes.ts";
 import { UsageError } from "../../../deploy/usageError.ts";
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
-import { commandLine } from "../../../kafka/values/commandLine.ts";
+import { formatClusterFlags } from "../../parser/formatClusterFlags.ts";
 import { requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import { resolveEngineTarget } from "../target/engine.ts";
@@ -64,13 +69,12 @@ async function replaceVolumes(input: StepInput): Promise<void> {
   printResult({ stack, replaced }, "The brokers use the volumes that the stack file describes.", input);
 }
 
-/** The next step follows from the applied settings, which may contain only a part of the step that waits. */
-export function assertNothingPending(stack: string, pending: unknown): void {
-  if (!Array.isArray(pending)) return;
-  throw new Error(
-    `An earlier change is ${String(pending[0])}, and must be deployed before the next step. ` +
-      `Run \`up\` in the window, or deploy the change at once: ${commandLine(`up ${stack} --now`)}`,
-  );
+const STATE_TIMEOUT_MS = 60_000;
+
+async function readStatuses({ stack, to }: StepInput, engine: EngineOptions): Promise<readonly ProcedureStatus[]> {
+  const state = await exportState(stack, { ...engine, timeoutMs: STATE_TIMEOUT_MS });
+  const { appliedShape } = stackOutputsOf(state);
+  return readProcedureStatuses(stack, appliedShape, to, requireStackFile(stack), readPreviousRecords(state));
 }
 
 /** Takes the next step of the named change. Without a name, it lists all changes and their steps. */
@@ -79,12 +83,13 @@ export async function runNext(input: StepInput & { readonly name?: string }): Pr
   if (name === "volumes") return replaceVolumes(input);
   const { engine } = await resolveEngineTarget(stack, input);
   const outputs = await operations.outputs(stack, engine);
-  const statuses = readProcedureStatuses(stack, outputs["appliedShape"], to);
+  const ofOutputs = readProcedureStatuses(stack, outputs["appliedShape"], to);
+  // Only the state tells whether a deployment has begun a step.
+  const statuses = ofOutputs.some(({ isAhead }) => isAhead) ? await readStatuses(input, engine) : ofOutputs;
   if (name === undefined) {
     printResult(statuses, formatProcedureStatuses(stack, statuses), input);
     return;
   }
-  assertNothingPending(stack, outputs["pending"]);
   const step = selectNextStep(statuses, { name, back, stack });
   printStderr(`${describeThisStep(step)}\n${formatSettingChanges(step.changes)}`);
   await applyProcedureStep(stack, step, async (writeStep) => {
@@ -99,6 +104,10 @@ export async function runNext(input: StepInput & { readonly name?: string }): Pr
       deployStack(input, { options: { ...options, configFile }, context }, onStart),
     );
   });
+  // The deployment has succeeded and has listed what waits, so a failure to read the state must not fail the command.
+  const after = await readStatuses(input, engine).catch(() => []);
+  const waiting = describeWaitingStep(after, { name, stack }, formatClusterFlags(input));
+  if (waiting !== undefined) printStderr(colorsFor(process.stderr).warning(waiting));
 }
 
 export const runUpgrade = (input: StepInput): Promise<void> => runNext({ ...input, name: "upgrade" });

@@ -19,7 +19,7 @@ import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
 import { openPartitionLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
 import type { MirrorProgress } from "./recordSearch.ts";
-import { listenerOpeningSteps } from "./sharedHost.ts";
+import { formatClosedSetting, listenerOpeningSteps } from "./sharedHost.ts";
 import { readEndOffsetsSnapshot } from "./sourceEndOffsets.ts";
 import { printDnsInstruction, type SwitchoverOptions } from "./switch.ts";
 
@@ -87,7 +87,7 @@ export async function runFailover(
   );
   if (failover.sharedHost) {
     out.line(
-      `keep external clients away from ${flow.from}, and deploy it with externalAccess.closed=true once it answers`,
+      `keep external clients away from ${flow.from}, and once it answers, deploy its stack ${formatClosedSetting(true)}`,
     );
     for (const step of await listenerOpeningSteps(to, flow.to, retry())) out.line(step);
   }

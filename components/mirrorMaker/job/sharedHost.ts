@@ -7,6 +7,7 @@
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { assertNoKafkaError, type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { CLOSED_LISTENER_BIND_HOST } from "../../../kafka/listeners.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { CutoverPlan } from "./cutover.ts";
 
@@ -78,15 +79,19 @@ export async function readAdvertisedPorts(
 const formatBrokerIds = (listeners: readonly ExternalListener[]): string =>
   summarizeList(listeners.map(({ broker }) => String(broker)));
 
+/** Completes "deploy the stack". Without `--now`, a stack refuses this change outside its maintenance windows. */
+export const formatClosedSetting = (isClosed: boolean): string =>
+  `with externalAccess.closed=${isClosed}, using \`${commandLine("up <its stack> --now")}\``;
+
 function stepsToOpen(listeners: readonly ExternalListener[], name: string): string[] {
   const closed = listeners.filter(({ isClosed }) => isClosed);
-  const step = `${name} rejects external clients (broker ${formatBrokerIds(closed)}): deploy its stack with externalAccess.closed=false`;
+  const step = `${name} rejects external clients (broker ${formatBrokerIds(closed)}): deploy its stack ${formatClosedSetting(false)}`;
   return closed.length > 0 ? [step] : [];
 }
 
 function stepsToClose(listeners: readonly ExternalListener[], name: string): string[] {
   const open = listeners.filter(({ isClosed }) => !isClosed);
-  const step = `${name} still accepts external clients (broker ${formatBrokerIds(open)}): deploy its stack with externalAccess.closed=true`;
+  const step = `${name} still accepts external clients (broker ${formatBrokerIds(open)}): deploy its stack ${formatClosedSetting(true)}`;
   return open.length > 0 ? [step] : [];
 }
 
@@ -105,7 +110,7 @@ export const listenerOpeningSteps = async (
 ): Promise<string[]> => stepsToOpen(await readExternalListeners(cluster, name, retry), name);
 
 export const listenerClosedMessage = (name: string): string =>
-  `external clients are still blocked. Run the same command again, or deploy the stack of ${name} with externalAccess.closed=false`;
+  `external clients are still blocked. Run the same command again, or deploy the stack of ${name} ${formatClosedSetting(false)}`;
 
 export interface ExternalClientReadiness {
   /** The reasons why clients cannot move through DNS at all. */

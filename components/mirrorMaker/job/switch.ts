@@ -49,6 +49,7 @@ import {
 import { findRetentionMismatches } from "./retention.ts";
 import {
   checkExternalClientReadiness,
+  formatClosedSetting,
   formatDnsInstruction,
   listenerClosedMessage,
   listenerOpeningSteps,
@@ -288,7 +289,7 @@ export async function undoSwitchover(
   out.line(`clients can continue at ${flow.from}`);
   if (failover.sharedHost) {
     out.line(
-      `if the DNS record has pointed to ${flow.to}, deploy that stack with externalAccess.closed=true until clients have left`,
+      `if the DNS record has pointed to ${flow.to}, deploy its stack ${formatClosedSetting(true)}, and keep it closed until clients have left`,
     );
     for (const step of await listenerOpeningSteps(from, flow.from, retry())) out.line(step);
     out.line(formatDnsInstruction(failover.sharedHost, flow.from));

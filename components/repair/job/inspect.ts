@@ -95,10 +95,14 @@ async function inspectExisting(
           type: "problem",
           message: `${object} has other values from Pulumi than the last finished deployment listed. Run \`up --refresh\`.`,
         };
+  const edited = `${object} was edited, and the repair leaves it as it is: ${fields.join(", ")}.`;
+  const undo = "To undo the edit, run `up --refresh`.";
+  if (listed.ifEdited === "warn") return { type: "warning", message: `${edited} ${undo}` };
+  // The edit of a StatefulSet is often an emergency fix, which the operator must not remove by following the first advice.
   if (listed.ifEdited !== "restore")
     return {
-      type: listed.ifEdited === "warn" ? "warning" : "problem",
-      message: `${object} was edited, and the repair leaves it as it is: ${fields.join(", ")}. To undo the edit, run \`up --refresh\`.`,
+      type: "problem",
+      message: `${edited} To keep the edit, write it into the stack file and run \`up\`. ${undo}`,
     };
   const write = async () =>
     applyObject(api, listed, atVersionOf(ports ? await replacePorts(api, listed, live, ports) : live), {

@@ -47,15 +47,6 @@ describe("the next step of a multi-step change", () => {
     );
     await assert.rejects(failing, /a pod is ill/);
     assert.match(readFileSync(file, "utf8"), /preset: none # ours\n[\s\S]*alongside: \{ mode: scram, /);
-    const all = readProcedureStatuses("test", applied, "scram", file);
-    assert.throws(
-      () => selectNextStep(all, { name: "upgrade" }),
-      /the stack file has .* but "plaintext" is deployed\. Apply it/,
-    );
-    assert.throws(
-      () => selectNextStep(all, { name: "security", back: true }),
-      /Apply it first: .* migrate <stack> security$/,
-    );
     const before = readFileSync(file, "utf8");
     await applyProcedureStep("test", step(), (writeStep) => Promise.resolve().then(writeStep), file);
     assert.equal(readFileSync(file, "utf8"), before, "the same command goes on");

@@ -59,7 +59,7 @@ describe("moving clients through a shared DNS name", () => {
     assert.match(text(), /^before --yes: old still accepts external clients \(broker 0, 1\)/m);
     old.outside.closed = [1];
     assert.equal(await runSwitchover(scene, YES), AGENT_EXIT_CODES.refused);
-    assert.match(said.at(-1) ?? "", /\(broker 0\): deploy its stack with externalAccess\.closed=true/);
+    assert.match(said.at(-1) ?? "", /\(broker 0\): deploy its stack with externalAccess\.closed=true.* up .* --now`/);
     assert.ok(old.isOpen("orders"));
     old.outside.closed = [0, 1];
     old.producerIds[1] = 30_500;
@@ -104,7 +104,10 @@ describe("moving clients through a shared DNS name", () => {
     assert.equal(await runSwitchover(scene, YES), AGENT_EXIT_CODES.ok, text());
     here.write("orders", "b");
     assert.equal(await runFailback(scene, BACK), AGENT_EXIT_CODES.drift, text());
-    assert.match(said.slice(-2).join("\n"), /old rejects .*closed=false\n.*eu still accepts .*closed=true$/);
+    assert.match(
+      said.slice(-2).join("\n"),
+      /old rejects .*closed=false.*--now`\n.*eu still accepts .*closed=true.*--now`$/,
+    );
     assert.deepEqual(old.valuesOf("orders"), ["a", "b"]);
     assert.ok(here.isOpen("orders"));
     here.write("orders", "c");

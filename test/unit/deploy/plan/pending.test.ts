@@ -1,6 +1,5 @@
 /** Tests how the commands report a change that waits for a maintenance window. */
 import assert from "node:assert/strict";
-import { assertNothingPending } from "../../../../cli/commands/engine/steps.ts";
 import type { OperationResult } from "../../../../deploy/engine/results.ts";
 import { engineEnvironment } from "../../../../deploy/engineEnvironment.ts";
 import { reviewMarkdown } from "../../../../deploy/plan/markdown.ts";
@@ -32,13 +31,6 @@ describe("a change that waits for a maintenance window", () => {
       formatDeployClosing({ ...PLAN, outputs: {} }),
     ];
     for (const text of texts) assert.ok(text.includes(UNTIL) && !text.includes("up to date"), text);
-  });
-
-  it("keeps a step command from taking a further step", () => {
-    assertNothingPending("shop", undefined);
-    assert.throws(() => {
-      assertNothingPending("shop", PLAN.pending);
-    }, /up shop --now/);
   });
 
   it("is deployed by the option now, which reaches the program like whilePaused", () => {

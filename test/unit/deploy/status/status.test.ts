@@ -171,7 +171,11 @@ describe("status", () => {
   });
 
   it("lists the changes that wait for a window, and asks for a deployment once they are due", async () => {
-    const heldChanges = { lines: ["waiting for the window", "brokers: kafka-0 restarts"], heldAt: inMs(-HOUR_MS) };
+    const heldChanges = {
+      lines: ["waiting for the window", "brokers: kafka-0 restarts"],
+      nodeSets: ["kafka"],
+      heldAt: inMs(-HOUR_MS),
+    };
     const result = await read(finishedDeployment(settings, { heldChanges }));
     assert.match(formatStatus(result), /^Pending\n {2}waiting for the window\n {2}brokers: kafka-0 restarts$/m);
     assert.deepEqual([result.health, result.warnings[0]?.command], ["healthy", "npx kafka-platform up shop --local"]);
@@ -431,6 +435,17 @@ describe("status", () => {
       assert.match(warnings[0]?.command ?? "", / restart shop --outdated --local$/);
       const [warning] = (await read(finishedDeployment(settings, { progress: "unfinished" }))).warnings;
       assert.deepEqual([warning?.detail?.startsWith("Finish the deployment"), warning?.command], [true, undefined]);
+    });
+
+    it("does not advise a restart while their new template waits for a window", async () => {
+      const advice = async (nodeSets: readonly string[]) => {
+        const heldChanges = { lines: ["waiting"], nodeSets, heldAt: undefined };
+        const { warnings } = await read(finishedDeployment(settings, { heldChanges }));
+        const { detail, command } = warnings.find(({ message }) => message.includes("pod template")) ?? {};
+        return command ?? detail ?? "";
+      };
+      assert.equal(await advice(["kafka"]), "The deployment of the pending changes restarts them.");
+      assert.match(await advice(["kafka-controller"]), /--outdated/);
     });
 
     it("shows a rolling restart only while a Job restarts them", async () => {
