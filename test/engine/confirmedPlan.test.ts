@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { AppsV1Api, PatchStrategy, setHeaderOptions } from "@kubernetes/client-node";
+import { WEEKDAYS } from "../../components/maintenance/windows.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { completePendingJobs, UNSCHEDULABLE } from "../support/engine/podlessJobs.ts";
@@ -116,5 +117,18 @@ describeOnLinux("a deployment that follows a question", function () {
     assert.equal(code, 0, output);
     assert.match(output, /invoices: new/);
     assert.match((await stack.run("preview")).stdout, /No changes\./);
+  });
+
+  it("says that a step waits for its window, and removes the step with --back", async () => {
+    const days = WEEKDAYS.filter((_, day) => day === (new Date().getUTCDay() + 3) % WEEKDAYS.length);
+    const maintenance = { windows: [{ days, from: "02:00", to: "04:00" }] };
+    stack.configure(deepMergeSettings(deployed, { ...NEW_TOPIC, maintenance }));
+    const held = await stack.run("upgrade", "--yes", ...WITHOUT_LOOKUP);
+    assert.equal(held.code, 0, held.output);
+    assert.match(held.output, /The step was not deployed/);
+    const removal = await stack.run("upgrade", "--back", "--yes", ...WITHOUT_LOOKUP);
+    assert.equal(removal.code, 0, removal.output);
+    assert.match(removal.output, /This step removes the step that is not deployed/);
+    assert.doesNotMatch(removal.output, /The step was not deployed|waiting for the maintenance window/);
   });
 });
