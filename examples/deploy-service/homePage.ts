@@ -1,5 +1,5 @@
 /** Renders the home page, which shows the stacks, their open and past changes, and the form for a new change. */
-import { html, renderPageLayout, renderStateBadge, renderTimeAgo, type SafeHtml } from "./html.ts";
+import { html, renderPageLayout, renderStateBadge, renderTimeAgo, renderWindowOpening, type SafeHtml } from "./html.ts";
 import {
   type AuthenticatedUser,
   type DeployProposal,
@@ -45,8 +45,10 @@ function stackCard(stack: string, all: readonly DeployProposal[]): SafeHtml {
   const stackProposals = all.filter((proposal) => proposal.stack === stack);
   const last = findLastAppliedProposal(stackProposals);
   const running = stackProposals.find(({ state }) => state === "applying");
+  const waiting = stackProposals.find(({ state }) => state === "held");
   return html`<div class="card"><h3>${stack} ${running && renderStateBadge(running)}</h3>
-<p class="soft">${last ? html`<a href="/proposals/${last.id}">#${last.id}</a> applied ${renderTimeAgo(lastChangedAt(last))}` : "Not yet deployed by this service"}</p></div>`;
+<p class="soft">${last ? html`<a href="/proposals/${last.id}">#${last.id}</a> applied ${renderTimeAgo(lastChangedAt(last))}` : "Not yet deployed by this service"}</p>
+${waiting?.held && html`<p class="soft"><a href="/proposals/${waiting.id}">#${waiting.id}</a> is waiting. ${renderWindowOpening(waiting.held)}</p>`}</div>`;
 }
 
 function proposalList(proposals: readonly DeployProposal[], empty: string): SafeHtml {

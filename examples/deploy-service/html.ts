@@ -1,5 +1,5 @@
 /** The HTML helpers that all pages use. The `html` tag escapes every value that was not itself created by `html`. */
-import type { AuthenticatedUser, DeployProposal, ProposalState } from "./proposal.ts";
+import type { AuthenticatedUser, DeployProposal, ProposalState, WaitingChange } from "./proposal.ts";
 
 export class SafeHtml {
   readonly text: string;
@@ -53,6 +53,7 @@ const STATE_LABELS: Readonly<Record<ProposalState, string>> = {
   waiting: "Needs approval",
   approved: "Approved",
   applying: "Applying",
+  held: "Waiting for the window",
   applied: "Applied",
   failed: "Not finished",
   closed: "Closed",
@@ -65,6 +66,15 @@ export function formatRoundedDuration(ms: number): string {
   if (seconds < 100) return `${seconds} s`;
   if (minutes < 100) return `${minutes} min`;
   return hours < 48 ? `${hours} h` : `${Math.round(hours / 24)} days`;
+}
+
+export function renderWindowOpening({ opensAt }: WaitingChange): SafeHtml {
+  const ms = Date.parse(opensAt) - Date.now();
+  const [verb, time] =
+    ms > 0
+      ? ["opens", html`<time datetime="${opensAt}" title="${opensAt}">in ${formatRoundedDuration(ms)}</time>`]
+      : ["opened", renderTimeAgo(Date.parse(opensAt))];
+  return html`The maintenance window ${verb} ${time}.`;
 }
 
 export function renderTimeAgo(at: number): SafeHtml {

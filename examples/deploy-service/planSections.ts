@@ -1,7 +1,7 @@
 /** Renders a proposal's plan in the order in which an approver needs it, followed by the files that it comes from. */
 import type { Affected, AffectedChange, AffectedClient, PlanPart, Review } from "kafka-platform/deploy";
 import { html, renderTimeAgo, type SafeHtml } from "./html.ts";
-import type { ProposedFiles } from "./proposal.ts";
+import type { DeployProposal, ProposedFiles } from "./proposal.ts";
 
 /** The lookup's result belongs directly below the losses, because it shows whom to ask about them. */
 export function renderPlan({ parts, affected }: Review): (SafeHtml | undefined)[] {
@@ -9,13 +9,23 @@ export function renderPlan({ parts, affected }: Review): (SafeHtml | undefined)[
   return [...ofKind("danger"), affected && renderAffected(affected), ...ofKind("change"), ...ofKind("detail")];
 }
 
-export function renderPlanPart({ title, lines, kind }: PlanPart): SafeHtml {
+function renderLines(lines: readonly string[]): SafeHtml {
   const items = lines.map((line) => html`<li class="${line.startsWith("  ") && "below"}">${line.trim()}</li>`);
-  const list = html`<ul class="lines">${items}</ul>`;
+  return html`<ul class="lines">${items}</ul>`;
+}
+
+export function renderPlanPart({ title, lines, kind }: PlanPart): SafeHtml {
+  const list = renderLines(lines);
   return kind === "detail"
     ? html`<details class="card"><summary>${title} <span class="soft">${lines.length}</span></summary>${list}</details>`
     : html`<section class="card ${kind}"><h3>${title}</h3>${list}</section>`;
 }
+
+/** The plan does not show a waiting change that the proposal lacks, although applying the proposal discards that change. */
+export const renderReplacedProposal = ({ id, held }: DeployProposal): SafeHtml =>
+  html`<section class="card caution"><h3>This proposal replaces <a href="/proposals/${id}">#${id}</a> if it is applied</h3>
+<p>The following change waits for a maintenance window. If the plan below does not include the change, applying this proposal discards it.</p>
+${renderLines(held?.lines ?? [])}</section>`;
 
 function renderAffected({ changes, notes }: Affected): SafeHtml {
   const isSafe = changes.every(({ clients, isComplete }) => isComplete && clients.length === 0);

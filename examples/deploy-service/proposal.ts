@@ -4,6 +4,7 @@
  */
 import type { Progress, Review } from "kafka-platform/deploy";
 
+/** A `waiting` proposal waits for an approval, and a `held` proposal waits for a maintenance window. */
 export const PROPOSAL_STATES = [
   "planning",
   "refused",
@@ -11,11 +12,15 @@ export const PROPOSAL_STATES = [
   "waiting",
   "approved",
   "applying",
+  "held",
   "applied",
   "failed",
   "closed",
 ] as const;
 export type ProposalState = (typeof PROPOSAL_STATES)[number];
+
+/** The actor that the history shows for automatic actions. */
+export const SERVICE_ACTOR = "service";
 
 /** A requested change. Without a commit, branch or pull request, it uses the settings of the reviewed branch. */
 export interface ChangeRequest {
@@ -46,7 +51,18 @@ export interface PlanApproval {
   readonly fingerprint: string;
 }
 
-/** How the proposed files differ from the reviewed branch or, if they are merged, from the last applied commit. */
+/** The part of an approved change that waits for a maintenance window. */
+export interface WaitingChange {
+  /** The description for people. The first line says until when the change waits. */
+  readonly lines: readonly string[];
+  /** When the window opens, as an ISO timestamp. */
+  readonly opensAt: string;
+}
+
+/**
+ * How the proposed files differ from the reviewed branch. If they are merged, or if a change waits for a maintenance window,
+ * they are compared with the last applied commit.
+ */
 export interface ProposedFiles {
   readonly comparedWith: string;
   /** The lines of a unified diff of the settings, with a line for the name of each file. */
@@ -61,13 +77,17 @@ export interface DeployProposal extends Omit<ChangeRequest, "text"> {
   /** Whether the stack file was typed into the form instead of coming from the repository. */
   readonly isTyped: boolean;
   state: ProposalState;
-  /** The commit that was previewed, and the e-mail addresses of its authors. */
+  /** The commit that was previewed, and the e-mail addresses of the authors of everything that its plan deploys. */
   source?: { readonly commit: string; readonly authors: readonly string[] };
   files?: ProposedFiles | undefined;
   /** The proposer of an earlier proposal that passed its approval on to this proposal. */
   owner?: string;
   review?: Review | undefined;
   approval?: PlanApproval | undefined;
+  /** Is set while the proposal is held, and during its update in the window. */
+  held?: WaitingChange | undefined;
+  /** The last time at which an update of this proposal left a change for a window. */
+  heldAt?: number;
   progress?: Progress | undefined;
   error?: string | undefined;
   /** The time at which the last attempt found the stack locked. */
@@ -77,7 +97,10 @@ export interface DeployProposal extends Omit<ChangeRequest, "text"> {
 
 export const isProposalBusy = ({ state }: DeployProposal): boolean => state === "planning" || state === "applying";
 export const isProposalOpen = (proposal: DeployProposal): boolean =>
-  isProposalBusy(proposal) || ["waiting", "approved", "failed"].includes(proposal.state);
+  isProposalBusy(proposal) || ["waiting", "approved", "held", "failed"].includes(proposal.state);
+
+export const hasUpdateBegun = ({ progress }: DeployProposal): boolean =>
+  progress !== undefined && progress.done + progress.now.length > 0;
 
 export const lastChangedAt = ({ history }: DeployProposal): number => history.at(-1)?.at ?? 0;
 
@@ -89,9 +112,38 @@ export const UNLOCK_WINDOW_MINUTES = 5;
 export const canReleaseLock = ({ lockedAt = 0 }: DeployProposal): boolean =>
   Date.now() - lockedAt < UNLOCK_WINDOW_MINUTES * 60_000;
 
+/** If the stack of a held proposal is locked, the next attempt follows after this time. */
+export const LOCK_RETRY_MINUTES = 5;
+
 /** Returns the proposal whose update finished most recently. */
 export const findLastAppliedProposal = (proposals: readonly DeployProposal[]): DeployProposal | undefined =>
   proposals.filter(({ state }) => state === "applied").sort((a, b) => lastChangedAt(b) - lastChangedAt(a))[0];
+
+/** Returns the held proposal that the update of this proposal would replace. */
+export const findReplacedProposal = (
+  proposal: DeployProposal,
+  all: readonly DeployProposal[],
+): DeployProposal | undefined =>
+  all.find(
+    ({ id, stack, state }) =>
+      state === "held" && stack === proposal.stack && id !== proposal.id && isProposalOpen(proposal),
+  );
+
+/**
+ * Returns the proposers and authors of the changes that were left for a window and are not deployed yet, because a later
+ * proposal may deploy these changes. A closed proposal counts only if no commit was applied yet. Otherwise the history of
+ * the repository shows whether a later commit contains its change.
+ * @param applied the proposal whose commit the service last applied to the stack
+ */
+export const listWaitingAuthors = (
+  stack: string,
+  all: readonly DeployProposal[],
+  applied: DeployProposal | undefined,
+): string[] =>
+  all
+    .filter((proposal) => proposal.stack === stack && (proposal.heldAt ?? 0) > (applied ? lastChangedAt(applied) : 0))
+    .filter((proposal) => isProposalOpen(proposal) || (proposal.state === "closed" && !proposal.isTyped && !applied))
+    .flatMap(({ by, source }) => [by, ...(source?.authors ?? [])]);
 
 /** Checks whether a person proposed the change or wrote its commits. Such a person must not approve it. */
 export const isProposalAuthor = ({ by, source }: DeployProposal, name: string): boolean =>
@@ -105,6 +157,8 @@ export const mayWithdrawProposal = (
   { by, owner = by }: DeployProposal,
   { name, mayApprove }: AuthenticatedUser,
 ): boolean => mayApprove || owner.toLowerCase() === name.toLowerCase();
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** Rejects a request with an HTTP status and a message for the sender. */
 export class HttpRequestError extends Error {

@@ -8,28 +8,41 @@ import {
   renderPageLayout,
   renderStateBadge,
   renderTimeAgo,
+  renderWindowOpening,
   type SafeHtml,
 } from "./html.ts";
-import { renderAffectedAge, renderPlan, renderPlanPart, renderProposedFiles } from "./planSections.ts";
+import {
+  renderAffectedAge,
+  renderPlan,
+  renderPlanPart,
+  renderProposedFiles,
+  renderReplacedProposal,
+} from "./planSections.ts";
 import {
   type AuthenticatedUser,
   canReleaseLock,
   type DeployProposal,
+  hasUpdateBegun,
   isProposalAuthor,
   isProposalOpen,
+  LOCK_RETRY_MINUTES,
   mayWithdrawProposal,
 } from "./proposal.ts";
 import { pullRequestPath } from "./repository.ts";
 
 const VISIBLE_LOG_LINES = 8;
 
-/** @param repositoryPage the repository's web address, if it is known */
+/**
+ * @param repositoryPage the repository's web address, if it is known
+ * @param replaced the held proposal that this proposal would replace
+ */
 export function renderProposalPage(
   proposal: DeployProposal,
   person: AuthenticatedUser,
   repositoryPage: string | undefined,
+  replaced: DeployProposal | undefined,
 ): SafeHtml {
-  const { id, stack, title, review, files, progress, history } = proposal;
+  const { id, stack, title, review, files, held, progress, history } = proposal;
   const log = progress?.log ?? [];
   const events = history.map(
     ({ at, who, what }) => html`<li><p>${what}</p><small>${who} · ${renderTimeAgo(at)}</small></li>`,
@@ -43,6 +56,8 @@ export function renderProposalPage(
     <div id="progress" data-live>${renderProgress(proposal)}</div>
     <div id="actions" class="actions" data-live>${renderActions(proposal, person)}</div>
   </section>
+  <div id="held" data-live>${proposal.state === "held" && held && renderPlanPart({ kind: "change", title: "The change that waits", lines: held.lines })}</div>
+  <div id="replaced" data-live>${replaced && renderReplacedProposal(replaced)}</div>
   <div id="plan" data-live>${review && renderPlan(review)}</div>
   <div id="files" data-live>${files && renderProposedFiles(files)}</div>
   <div id="log" data-live>${proposal.state !== "applying" && log.length > 0 && renderPlanPart({ kind: "detail", title: "Log", lines: log })}</div>
@@ -67,18 +82,22 @@ function renderSource(
 }
 
 function renderStatus(proposal: DeployProposal, { name, mayApprove }: AuthenticatedUser): SafeHtml {
-  const { state, approval, progress, error } = proposal;
-  const isBegun = progress !== undefined && progress.done + progress.now.length > 0;
+  const { state, approval, held, heldAt, error } = proposal;
   const by = `Approved by ${approval?.by ?? ""}`;
   const approvalHint = mayApprove ? "Read the plan, and approve it below." : "Waiting for an approver.";
+  const nextAttempt =
+    proposal.lockedAt === undefined
+      ? "The service applies the waiting change in the window."
+      : `The service tries again every ${LOCK_RETRY_MINUTES} minutes.`;
   const statusText = {
     planning: "Computing the plan. This does not change the stack.",
     refused: "The stack was not changed. Correct the settings, and propose them again.",
     unchanged: "The stack already has these settings.",
     waiting: isProposalAuthor(proposal, name) ? "Somebody else has to approve your change." : approvalHint,
     approved: `${by}. The approval expires in ${formatRoundedDuration((approval?.until ?? 0) - Date.now())}.`,
-    applying: isBegun ? `${by}.` : "Checking that this is still the plan that was approved.",
-    applied: `${by}.`,
+    applying: hasUpdateBegun(proposal) ? `${by}.` : "Checking that this is still the plan that was approved.",
+    held: html`${by}. ${held && renderWindowOpening(held)} ${nextAttempt}`,
+    applied: heldAt === undefined ? `${by}.` : `${by}. The change that waited for a window is deployed too.`,
     failed: "",
     closed: "",
   }[state];
@@ -105,7 +124,7 @@ function renderActions(proposal: DeployProposal, person: AuthenticatedUser): (Sa
   const mayWithdraw = mayWithdrawProposal(proposal, person);
   const button = (verb: string, text: string, kind = "") =>
     html`<form method="post" action="/proposals/${id}/${verb}"><button class="${kind}">${text}</button></form>`;
-  const isIdle = ["waiting", "approved", "failed"].includes(state);
+  const isIdle = ["waiting", "approved", "held", "failed"].includes(state);
   return [
     state === "approved" && button("apply", "Apply", "primary"),
     state === "applying" && mayWithdraw && button("stop", "Stop"),
@@ -115,7 +134,9 @@ function renderActions(proposal: DeployProposal, person: AuthenticatedUser): (Sa
       canReleaseLock(proposal) &&
       person.mayApprove &&
       button("unlock", "Release the lock of a dead process", "risky"),
-    isIdle && mayWithdraw && button("close", "Close without applying", "quiet"),
+    isIdle &&
+      mayWithdraw &&
+      button("close", state === "held" ? "Cancel the waiting change" : "Close without applying", "quiet"),
   ];
 }
 
@@ -125,6 +146,7 @@ function renderApprovalForm(proposal: DeployProposal, { name, mayApprove }: Auth
   return html`<form class="card approve" method="post" action="/proposals/${id}/approve">
 <input type="hidden" name="fingerprint" value="${review.fingerprint}">
 <p>You approve exactly this plan. If the cluster, a version, the settings, the state or the steps change, the service will not apply it.</p>
+${review.pending && html`<p>Your approval includes the change that waits. The service applies it in a maintenance window, without asking again.</p>`}
 ${review.losesData && html`<label><span>This plan deletes data. To confirm, type <b>${stack}</b>.</span><input name="confirmed" required autocomplete="off"></label>`}
 <button class="${review.losesData ? "risky" : "primary"}">${proposal.apply ? "Approve and apply" : "Approve"}</button></form>`;
 }

@@ -1,6 +1,6 @@
 /**
- * Moves proposals through preview, approval and update. Operations on one stack run in sequence, and different stacks
- * run concurrently.
+ * Moves proposals through preview and approval, and checks who may do what. Approved proposals are handed to updates.ts.
+ * Operations on one stack run in sequence, and different stacks run concurrently.
  */
 import { join } from "node:path";
 import type * as deploy from "kafka-platform/deploy";
@@ -14,75 +14,66 @@ import {
   HttpRequestError,
   isProposalAuthor,
   isProposalOpen,
+  listWaitingAuthors,
   mayWithdrawProposal,
+  messageOf,
   type ProposalState,
+  SERVICE_ACTOR,
   UNLOCK_WINDOW_MINUTES,
 } from "./proposal.ts";
+import { ProposalStates } from "./states.ts";
 import { ProposalStore } from "./store.ts";
+import { ProposalUpdates } from "./updates.ts";
 import { ProposalWorkspaces } from "./workspaces.ts";
 
 export type DeployLibrary = typeof deploy;
 
-/** The actor that the history shows for automatic actions. */
-const SERVICE_ACTOR = "service";
 const MAX_OPEN_PROPOSALS = 50;
-const MAX_LOG_LINES = 500;
-const INTERRUPTED_MESSAGE =
-  "The service exited during this update. Completed steps were not undone. Preview the proposal again to see the remaining steps, which need a new approval.";
 
 export class ProposalManager {
   readonly #config: DeployServiceConfig;
   readonly #library: DeployLibrary;
-  readonly #store: ProposalStore;
   readonly #workspaces: ProposalWorkspaces;
-  /** The last operation in each stack's queue. */
-  readonly #queues = new Map<string, Promise<void>>();
-  readonly #abortControllers = new Map<number, AbortController>();
-  readonly #shutdown = new AbortController();
+  readonly #states: ProposalStates;
+  readonly #updates: ProposalUpdates;
 
   constructor(config: DeployServiceConfig, library: DeployLibrary) {
     this.#config = config;
     this.#library = library;
-    this.#store = new ProposalStore(join(config.data, "proposals"));
     this.#workspaces = new ProposalWorkspaces(config, library);
+    this.#states = new ProposalStates(new ProposalStore(join(config.data, "proposals")), this.#workspaces);
+    this.#updates = new ProposalUpdates(library, this.#states, this.#workspaces, (proposal) => {
+      this.#replanOthers(proposal);
+    });
   }
 
-  /** Restarts the previews that the previous process left unfinished, and marks its running updates as failed. */
+  /** Restarts the previews that the previous process left unfinished, and reports its interrupted updates. */
   resume(): void {
-    for (const proposal of this.#filter(undefined, "planning"))
+    for (const proposal of this.#states.filter(undefined, "planning"))
       this.#plan(proposal, SERVICE_ACTOR, "resumed the preview");
-    for (const proposal of this.#filter(undefined, "applying")) {
-      this.#fail(proposal, INTERRUPTED_MESSAGE, "found the update interrupted");
-      this.#replanOthers(proposal);
-    }
+    this.#updates.resume();
+  }
+
+  /** Applies the held proposals whose maintenance window has opened. Call it regularly after {@link resume}. */
+  applyDue(): void {
+    this.#updates.startDue();
   }
 
   /**
    * Stops the engines, and waits until they have released their locks.
    * @param signal the name of the signal that this process received
    */
-  async end(signal: string): Promise<void> {
-    this.#shutdown.abort(signal);
-    await Promise.all(this.#queues.values());
+  end(signal: string): Promise<void> {
+    return this.#states.end(signal);
   }
 
   stacks(): string[] {
     return this.#workspaces.stacks();
   }
 
-  /**
-   * Returns all proposals, newest first. It expires old approvals first, so that an expired approval is never shown or
-   * used.
-   */
+  /** Returns all proposals, newest first. */
   all(): DeployProposal[] {
-    const all = this.#store.all();
-    for (const proposal of all.filter(
-      ({ state, approval }) => state === "approved" && Date.now() > (approval?.until ?? 0),
-    )) {
-      proposal.approval = undefined;
-      this.#transition(proposal, "waiting", SERVICE_ACTOR, "let the approval expire");
-    }
-    return all;
+    return this.#states.all();
   }
 
   /**
@@ -101,7 +92,7 @@ export class ProposalManager {
 
   propose({ text, ...change }: ChangeRequest, by: string): DeployProposal {
     const { stack, pullRequest } = change;
-    const open = this.#filter(stack, "planning", "waiting", "approved");
+    const open = this.#states.filter(stack, "planning", "waiting", "approved");
     // Replacing a proposal closes it, so a proposal that has taken over somebody else's approval is not replaced.
     const isOwn = (candidate: DeployProposal): boolean => candidate.by === by && (candidate.owner ?? by) === by;
     const replaced = open.filter(
@@ -116,7 +107,7 @@ export class ProposalManager {
     if (text !== undefined) this.#workspaces.keepTyped(id, text);
     const proposal: DeployProposal = { ...change, id, by, isTyped: text !== undefined, state: "planning", history: [] };
     this.#plan(proposal, by, "proposed it");
-    for (const superseded of replaced) this.#transition(superseded, "closed", by, `replaced it with #${id}`);
+    for (const superseded of replaced) this.#states.transition(superseded, "closed", by, `replaced it with #${id}`);
     return proposal;
   }
 
@@ -148,29 +139,24 @@ export class ProposalManager {
   apply(id: number, { name }: Pick<AuthenticatedUser, "name">): void {
     const proposal = this.get(id, "approved");
     this.#requireIdle(proposal.stack);
-    const stop = new AbortController();
-    this.#abortControllers.set(id, stop);
-    Object.assign(proposal, { error: undefined, lockedAt: undefined, progress: this.#library.NOT_BEGUN });
-    this.#transition(proposal, "applying", name, "started the update");
-    this.#enqueue(proposal.stack, () => this.#deploy(proposal, AbortSignal.any([stop.signal, this.#shutdown.signal])));
+    this.#updates.start(proposal, name, "started the update");
   }
 
   stop(id: number, person: AuthenticatedUser): void {
     const proposal = this.get(id, "applying");
     this.#requireOwnerOrApprover(proposal, person);
-    this.#transition(proposal, "applying", person.name, "stopped the update");
-    this.#abortControllers.get(id)?.abort();
+    this.#updates.stop(proposal, person.name);
   }
 
-  /** A waiting proposal can be previewed again too, to look up the affected clients anew. */
+  /** A proposal that needs approval can be previewed again too, to look up the affected clients anew. */
   again(id: number, { name }: AuthenticatedUser): void {
     this.#plan(this.get(id, "failed", "waiting"), name, "asked for a new preview");
   }
 
   close(id: number, person: AuthenticatedUser): void {
-    const proposal = this.get(id, "waiting", "approved", "failed");
+    const proposal = this.get(id, "waiting", "approved", "held", "failed");
     this.#requireOwnerOrApprover(proposal, person);
-    this.#transition(proposal, "closed", person.name, "closed it");
+    this.#states.transition(proposal, "closed", person.name, "closed it");
   }
 
   /**
@@ -178,7 +164,7 @@ export class ProposalManager {
    * `pulumi up`.
    */
   async unlock(id: number, person: AuthenticatedUser): Promise<void> {
-    const proposal = this.get(id, "waiting", "approved", "failed");
+    const proposal = this.get(id, "waiting", "approved", "held", "failed");
     this.#requireApprover(person);
     this.#requireIdle(proposal.stack);
     const since = `in the last ${UNLOCK_WINDOW_MINUTES} minutes. Apply it to see who holds the lock now.`;
@@ -189,14 +175,13 @@ export class ProposalManager {
       try {
         await this.#library.cancel(proposal.stack, this.#workspaces.options(proposal));
         proposal.error = undefined;
-        this.#transition(proposal, proposal.state, person.name, "released the stack's lock");
+        this.#states.transition(proposal, proposal.state, person.name, "released the stack's lock");
       } catch (error) {
         proposal.error = messageOf(error);
-        this.#transition(proposal, proposal.state, person.name, "could not release the stack's lock");
+        this.#states.transition(proposal, proposal.state, person.name, "could not release the stack's lock");
       }
     };
-    this.#enqueue(proposal.stack, release);
-    await this.#queues.get(proposal.stack);
+    await this.#states.enqueue(proposal.stack, release);
   }
 
   #plan(proposal: DeployProposal, who: string, what: string): void {
@@ -207,15 +192,15 @@ export class ProposalManager {
       error: undefined,
       lockedAt: undefined,
     });
-    this.#transition(proposal, "planning", who, what);
-    this.#enqueue(proposal.stack, async () => {
+    this.#states.transition(proposal, "planning", who, what);
+    void this.#states.enqueue(proposal.stack, async () => {
       // The proposal may have been replaced in the meantime. During shutdown it is left for the next start to resume.
-      const isWanted = () => proposal.state === "planning" && !this.#shutdown.signal.aborted;
+      const isWanted = () => proposal.state === "planning" && !this.#states.shutdownSignal.aborted;
       try {
         const review = isWanted() ? await this.#review(proposal) : undefined;
         if (review && isWanted()) this.#recordReview(proposal, review);
       } catch (error) {
-        if (isWanted()) this.#fail(proposal, messageOf(error), "could not preview it");
+        if (isWanted()) this.#states.fail(proposal, messageOf(error), "could not preview it");
       }
       if (!isProposalOpen(proposal)) this.#workspaces.remove(proposal.id);
     });
@@ -224,10 +209,12 @@ export class ProposalManager {
   async #review(proposal: DeployProposal): Promise<deploy.Review> {
     const { stack } = proposal;
     try {
-      const applied = findLastAppliedProposal(this.#filter(stack, "applied").filter(({ isTyped }) => !isTyped));
-      const { source, files } = await this.#workspaces.write(proposal, applied?.source?.commit);
-      proposal.source = source;
-      const options = { ...this.#workspaces.options(proposal), signal: this.#shutdown.signal };
+      const applied = findLastAppliedProposal(this.#states.filter(stack, "applied").filter(({ isTyped }) => !isTyped));
+      const waitingAuthors = listWaitingAuthors(stack, this.all(), applied);
+      const isChangeWaiting = waitingAuthors.length > 0;
+      const { source, files } = await this.#workspaces.write(proposal, applied?.source?.commit, isChangeWaiting);
+      proposal.source = { ...source, authors: [...new Set([...source.authors, ...waitingAuthors])] };
+      const options = { ...this.#workspaces.options(proposal), signal: this.#states.shutdownSignal };
       const review = await this.#library.review(stack, options);
       // The diff is kept only after the rules have accepted the settings, because a refused value may be a secret.
       proposal.files = review.outcome === "refused" ? { ...files, diff: [] } : files;
@@ -246,92 +233,34 @@ export class ProposalManager {
       approval.fingerprint === review.fingerprint &&
       approval.until >= Date.now() &&
       !isProposalAuthor(proposal, approval.by);
+    // Even if there is nothing to deploy now, the change that waits for a window is deployed only with an approval.
+    const state = review.outcome === "changes" || review.pending ? "waiting" : review.outcome;
     const approvedMatch =
-      review.outcome === "changes"
-        ? [proposal, ...this.#filter(proposal.stack, "approved")].find(hasValidApproval)
+      state === "waiting"
+        ? [proposal, ...this.#states.filter(proposal.stack, "approved")].find(hasValidApproval)
         : undefined;
     Object.assign(proposal, { review, approval: approvedMatch?.approval });
-    this.#transition(
-      proposal,
-      review.outcome === "changes" ? "waiting" : review.outcome,
-      SERVICE_ACTOR,
-      "previewed it",
-    );
+    this.#states.transition(proposal, state, SERVICE_ACTOR, "previewed it");
     if (approvedMatch?.approval === undefined) return;
     if (approvedMatch !== proposal) {
       proposal.owner = approvedMatch.owner ?? approvedMatch.by;
-      this.#transition(approvedMatch, "closed", SERVICE_ACTOR, `passed its approval on to #${proposal.id}`);
+      this.#states.transition(approvedMatch, "closed", SERVICE_ACTOR, `passed its approval on to #${proposal.id}`);
     }
     this.#markApproved(proposal, approvedMatch.approval.by, `had approved the same plan in #${approvedMatch.id}`);
   }
 
   #markApproved(proposal: DeployProposal, who: string, what: string): void {
-    this.#transition(proposal, "approved", who, what);
-    if (proposal.apply && this.#filter(proposal.stack, "applying").length === 0)
-      this.apply(proposal.id, { name: SERVICE_ACTOR });
+    this.#states.transition(proposal, "approved", who, what);
+    if (proposal.apply && !this.#updates.findRunning(proposal.stack)) this.apply(proposal.id, { name: SERVICE_ACTOR });
   }
 
-  async #deploy(proposal: DeployProposal, signal: AbortSignal): Promise<void> {
-    const { up, follow, NOT_BEGUN, StackLockedError, NotApprovedError } = this.#library;
-    const onEvent = (event: deploy.DeployEvent): void => {
-      const next = follow(proposal.progress ?? NOT_BEGUN, event);
-      proposal.progress = { ...next, log: next.log.slice(-MAX_LOG_LINES) };
-      if (event.kind !== "message") this.#store.save(proposal);
-    };
-    try {
-      const approved = proposal.approval?.fingerprint ?? "";
-      const dataLoss = proposal.review?.losesData ? "allow" : "refuse";
-      await up(proposal.stack, { ...this.#workspaces.options(proposal), approved, dataLoss, signal, onEvent });
-      this.#transition(proposal, "applied", SERVICE_ACTOR, "finished the update");
-    } catch (error) {
-      if (error instanceof StackLockedError) {
-        // Nothing was changed, so the approval remains valid.
-        const held = ["Another operation holds the stack's lock.", ...error.holders].join("\n");
-        Object.assign(proposal, { lockedAt: Date.now(), error: held, progress: undefined });
-        this.#transition(proposal, "approved", SERVICE_ACTOR, "found the stack locked");
-        return;
-      }
-      const isPlanChanged = error instanceof NotApprovedError;
-      const what = isPlanChanged
-        ? `rejected the update, because the plan differs in: ${error.differs.join(", ")}`
-        : "did not finish the update";
-      this.#fail(proposal, messageOf(error), what);
-    } finally {
-      this.#abortControllers.delete(proposal.id);
-    }
-    this.#replanOthers(proposal);
-  }
-
-  /** Previews the stack's other open proposals again, because their plans were based on the previous state. */
+  /**
+   * Previews the stack's other open proposals again, because their plans were based on the previous state. A held proposal
+   * is left alone, because a new preview would replace its approved files with the latest commit.
+   */
   #replanOthers({ id, stack }: DeployProposal): void {
-    for (const other of this.#filter(stack, "waiting", "approved"))
+    for (const other of this.#states.filter(stack, "waiting", "approved"))
       this.#plan(other, SERVICE_ACTOR, `started a new preview after #${id}`);
-  }
-
-  #fail(proposal: DeployProposal, error: string, what: string): void {
-    Object.assign(proposal, { error, approval: undefined });
-    this.#transition(proposal, "failed", SERVICE_ACTOR, what);
-  }
-
-  #transition(proposal: DeployProposal, state: ProposalState, who: string, what: string): void {
-    // A running preview still reads the workspace, and removes it when it finishes.
-    const isWorkspaceInUse = proposal.state === "planning";
-    proposal.state = state;
-    proposal.history.push({ at: Date.now(), who, what });
-    this.#store.save(proposal);
-    if (!isProposalOpen(proposal) && !isWorkspaceInUse) this.#workspaces.remove(proposal.id);
-    console.log(JSON.stringify({ time: new Date(), proposal: proposal.id, stack: proposal.stack, state, who, what }));
-  }
-
-  #enqueue(stack: string, work: () => Promise<void>): void {
-    this.#queues.set(stack, (this.#queues.get(stack) ?? Promise.resolve()).then(work).catch(console.error));
-  }
-
-  /** Returns the proposals in the given stack and states, oldest first. */
-  #filter(stack: string | undefined, ...states: readonly ProposalState[]): DeployProposal[] {
-    return this.all()
-      .filter((proposal) => (stack ?? proposal.stack) === proposal.stack && states.includes(proposal.state))
-      .reverse();
   }
 
   #requireApprover({ mayApprove }: AuthenticatedUser): void {
@@ -346,7 +275,7 @@ export class ProposalManager {
   }
 
   #requireIdle(stack: string): void {
-    const [running] = this.#filter(stack, "applying");
+    const running = this.#updates.findRunning(stack);
     if (running)
       throw new HttpRequestError(
         409,
@@ -354,5 +283,3 @@ export class ProposalManager {
       );
   }
 }
-
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

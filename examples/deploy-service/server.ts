@@ -10,7 +10,7 @@ import type { DeployServiceConfig } from "./config.ts";
 import { renderHomePage } from "./homePage.ts";
 import { renderErrorPage, type SafeHtml } from "./html.ts";
 import { parseChangeRequest, readFormBody, readJsonBody } from "./input.ts";
-import { HttpRequestError, isProposalBusy, PROPOSAL_STATES } from "./proposal.ts";
+import { findReplacedProposal, HttpRequestError, isProposalBusy, PROPOSAL_STATES } from "./proposal.ts";
 import { renderProposalPage } from "./proposalPage.ts";
 import type { DeployLibrary, ProposalManager } from "./proposals.ts";
 
@@ -70,8 +70,11 @@ export function createDeployServer(
   ): Promise<HttpReply | undefined> {
     const person = authenticateUser(request, config);
     if (route === "GET /") return htmlReply(renderHomePage(proposals.all(), proposals.stacks(), person));
-    if (route === "GET /proposals/:id")
-      return htmlReply(renderProposalPage(proposals.get(id), person, config.repositoryPage));
+    if (route === "GET /proposals/:id") {
+      const proposal = proposals.get(id);
+      const replaced = findReplacedProposal(proposal, proposals.all());
+      return htmlReply(renderProposalPage(proposal, person, config.repositoryPage, replaced));
+    }
     if (request.method !== "POST") return undefined;
     requireSameOrigin(request, config);
     const form = await readFormBody(request);
@@ -100,13 +103,20 @@ export function createDeployServer(
     const end = Date.now() + Math.min(Number(query.get("wait")), MAX_WAIT_SECONDS) * 1_000;
     while (isProposalBusy(proposals.get(id)) && Date.now() < end && !request.socket.destroyed) await sleep(250);
     const proposal = proposals.get(id);
-    if (!prefersMarkdown(request)) return jsonReply({ ...proposal, url: urlOf(id) });
+    const replaces = findReplacedProposal(proposal, proposals.all())?.id;
+    if (!prefersMarkdown(request)) return jsonReply({ ...proposal, replaces, url: urlOf(id) });
     const plan = proposal.review ? markdown(proposal.review) : `### ${proposal.stack}: no plan\n`;
     // The files are not listed here, because their names could contain Markdown.
     const leftOut = proposal.files?.leftOut.length
       ? "\n⚠️ **Other files have changed too, and are not in this plan.** The proposal's page lists them.\n"
       : "";
-    return textReply(`${plan}${leftOut}\n[Proposal #${id}](${urlOf(id)}): ${proposal.state}\n`, "text/markdown");
+    const replacement =
+      replaces === undefined
+        ? ""
+        : `\n⚠️ **If this proposal is applied, it replaces [proposal ${replaces}](${urlOf(replaces)}), which waits for a maintenance window.**\n`;
+    const until = proposal.state === "held" ? ` until the maintenance window opens at ${proposal.held?.opensAt}` : "";
+    const status = `[Proposal #${id}](${urlOf(id)}): ${proposal.state}${until}`;
+    return textReply(`${plan}${leftOut}${replacement}\n${status}\n`, "text/markdown");
   }
 
   return createServer({ requestTimeout: 30_000 }, (request, response) => {

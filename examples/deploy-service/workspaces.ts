@@ -70,9 +70,10 @@ export class ProposalWorkspaces {
   /**
    * Recreates the project from the repository's current contents.
    * @param applied the commit that the service last applied to the stack
+   * @param isChangeWaiting whether an earlier proposal has left a change for a maintenance window
    * @throws RefusedByRuleError if the stack file would point the preview at different credentials or files
    */
-  async write(proposal: DeployProposal, applied: string | undefined): Promise<Workspace> {
+  async write(proposal: DeployProposal, applied: string | undefined, isChangeWaiting: boolean): Promise<Workspace> {
     const { workDir, configFile } = this.options(proposal);
     const repository = this.#repository;
     const { reviewed, proposed } = await repository.fetch(proposal);
@@ -103,9 +104,11 @@ export class ProposalWorkspaces {
     const paths = [`Pulumi.${proposal.stack}.yaml`, teams, ...schemas];
     if (applied !== undefined) authors.push(await repository.authors(proposed, applied, paths));
 
-    // A merged commit has no changes of its own, so it is compared with the last deployment.
+    // A merged commit has no changes of its own, so it is compared with the last deployment. The same applies while a
+    // change waits, because the reviewed branch may already contain that change.
     const isMerged = !proposal.isTyped && (await repository.contains(reviewed, proposed));
-    const deployed = isMerged && applied !== undefined && (await repository.has(applied)) ? applied : undefined;
+    const deployed =
+      (isMerged || isChangeWaiting) && applied !== undefined && (await repository.has(applied)) ? applied : undefined;
     const isUsed = (path: string) => path === `Pulumi.${proposal.stack}.yaml` || isSettingsFile(path);
     const changed = await repository.changedFiles(`${deployed ?? reviewed}..${proposed}`);
     const unmerged = await repository.changedFiles(`${reviewed}...${proposed}`);

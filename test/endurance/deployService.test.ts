@@ -5,12 +5,23 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stringify } from "yaml";
+import { WEEKDAYS } from "../../components/maintenance/windows.ts";
 import { preview } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";
@@ -26,8 +37,9 @@ const STACK = "shop";
 const FILE = `Pulumi.${STACK}.yaml`;
 const PASSPHRASE = "passphrase-of-the-stack";
 
-function stackFile(heap: string, topics: object = {}, orders = "present"): string {
+function stackFile(heap: string, topics: object = {}, orders = "present", more: object = {}): string {
   const settings = {
+    ...more,
     preset: "none",
     environment: "dev",
     namespace: { name: `test-${STACK}` },
@@ -310,6 +322,44 @@ describe("the deploy service, in a browser", function () {
     await browser.submit("Close without applying");
   });
 
+  it("a restart waits for its maintenance window, and the restarted service applies it when the window opens", async () => {
+    async function proposeAndApply(title: string): Promise<void> {
+      await visit("alice", "/");
+      await browser.type("title", title);
+      await browser.submit("Preview");
+      await visit("bob", await browser.evaluate<string>("location.pathname"));
+      await shows(/^Needs approval/);
+      await browser.submit("Approve");
+      await browser.submit("Apply");
+    }
+    // If this test runs alone, the stack must be deployed first.
+    if (!existsSync(stateFile)) {
+      await proposeAndApply("A platform for orders");
+      await shows(/^Applied/);
+    }
+    const previous = (await platform.pods.get("kafka-0")).metadata?.uid;
+    // The window opens in one to two minutes, which leaves time for the preview and the first update.
+    const opens = new Date((Math.ceil(Date.now() / 60_000) + 1) * 60_000);
+    const from = opens.toISOString().slice(11, 16);
+    const maintenance = { windows: [{ days: [WEEKDAYS[opens.getUTCDay()]], from, to: from }] };
+    repository.commit(
+      { [FILE]: stackFile("320m", { refunds: { partitions: 3 } }, "present", { maintenance }) },
+      "dana",
+    );
+    await proposeAndApply("More heap in the window");
+    await shows(/^Waiting for the window Approved by bob@example\.com/);
+    await shows(/kafka\.heap: "\d+m" → "320m"/, "#held");
+    assert.equal(await browser.evaluate('document.querySelector("#status time").dateTime'), opens.toISOString());
+    assert.equal((await platform.pods.get("kafka-0")).metadata?.uid, previous);
+    await kill();
+    await start();
+    await shows(/^Applied/);
+    const [pod] = await platform.pods.untilReady("kafka", 1);
+    assert.match(JSON.stringify(pod?.spec), /-Xmx320m/);
+    assert.ok(Number(pod?.metadata?.creationTimestamp) >= opens.getTime());
+    assert.equal((await browser.text()).match(/started the update that had waited/gi)?.length, 1);
+  });
+
   it("no secret appears in a page, the log or the history", async () => {
     await visit("carol", "/");
     await photograph("home");
@@ -319,7 +369,7 @@ describe("the deploy service, in a browser", function () {
       .filter(([key, value]) => value.length > 20 && !/^(?:username|bootstrap)|cluster/i.test(key))
       .flatMap(([, value]) => [value, Buffer.from(value, "base64").toString()]);
     const history = globSync(join(folder, "data", "proposals", "*")).map((file) => readFileSync(file, "utf8"));
-    assert.ok(passwords.length > 0 && history.length === 3);
+    assert.ok(passwords.length > 0 && history.length === 4);
     const all = [...said, ...history].join("\n");
     assert.match(all, /"who":"bob@example\.com","what":"approved it"/);
     for (const secret of [...passwords, PASSPHRASE, PROXY_SECRET, CI_TOKEN]) assert.ok(!all.includes(secret));

@@ -2,12 +2,15 @@
  * Runs examples/deploy-service on loopback, with a real repository and real files. The operations that need a Pulumi
  * engine are replaced by fakes that the test controls.
  */
+import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mock } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { shortDigest } from "../../../components/shared/digest.ts";
 import * as deploy from "../../../deploy/index.ts";
 import { readServiceConfig } from "../../../examples/deploy-service/config.ts";
@@ -19,10 +22,32 @@ import { CI_TOKEN, PROXY_SECRET, ProjectRepository, proxyHeaders } from "./fixtu
 
 export const stackFileWithHeap = (size: string): string => `config:\n  kafka-platform:kafka: { heap: ${size} }\n`;
 
+export const WAITING_LINES = ["waiting for the maintenance window", '  kafka.heap: "2g" → "3g"'];
+
+export async function refused(answer: Promise<Response>, status: number, why: RegExp): Promise<void> {
+  const response = await answer;
+  assert.match(await response.text(), why);
+  assert.equal(response.status, status);
+}
+
+/** Returns the names of the files in a proposal's diff, and their changed lines. */
+export const diffOf = ({ files }: DeployProposal): string[] | undefined =>
+  files?.diff.filter((line) => !/^[ @]/.test(line));
+
+/** Suppresses only the service's log lines, because Mocha also reports through console.log. */
+export function suppressServiceLog(): void {
+  const { log } = console;
+  mock.method(console, "log", (...said: unknown[]) => {
+    if (!String(said[0]).startsWith('{"time"')) log(...said);
+  });
+}
+
 /** An `up` that runs until the test ends it. */
 export interface RunningUp extends deploy.UpOptions {
   readonly stack: string;
   readonly end: (error?: Error) => void;
+  /** Ends with a change that waits for a window, which opens at the given time. */
+  readonly hold: (opensAt: string, lines?: readonly string[]) => void;
 }
 
 export class ServiceUnderTest {
@@ -36,6 +61,8 @@ export class ServiceUnderTest {
   readonly cancelled: string[] = [];
   /** Fields that override the defaults of each review. */
   review: Partial<deploy.Review> = {};
+  /** Whether an update keeps running after its signal was aborted, as an engine does until its step has ended. */
+  ignoresSignals = false;
   url = "";
   #server: Server | undefined;
   #proposals: ProposalManager | undefined;
@@ -56,10 +83,13 @@ export class ServiceUnderTest {
           if (error) reject(error);
           else resolve({} as deploy.UpResult);
         };
+        const hold = (opensAt: string, pending: readonly string[] = WAITING_LINES) => {
+          resolve({ pending, platformPlans: [{ held: { opensAt } }] } as unknown as deploy.UpResult);
+        };
         options?.signal?.addEventListener("abort", () => {
-          end(new deploy.CancelledError(stack));
+          if (!this.ignoresSignals) end(new deploy.CancelledError(stack));
         });
-        this.ups.push({ ...options, stack, end });
+        this.ups.push({ ...options, stack, end, hold });
       }),
     cancel: (stack) => Promise.resolve(void this.cancelled.push(stack)),
   };
@@ -121,6 +151,14 @@ export class ServiceUnderTest {
     await this.approve("bob", one);
     await this.post("bob", `/proposals/${one.id}/apply`);
     return pollUntil("the up begins", 60, () => Promise.resolve(this.ups[length]));
+  }
+
+  /** Checks the windows once, as the timer in index.ts does, and returns the update that this has started. */
+  async applyDue(): Promise<RunningUp | undefined> {
+    const { length } = this.ups;
+    this.#proposals?.applyDue();
+    await setImmediate();
+    return this.ups[length];
   }
 
   async end(): Promise<void> {

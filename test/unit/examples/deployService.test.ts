@@ -9,10 +9,15 @@ import { mock } from "node:test";
 import { PROGRAM_ENTRY_SOURCE } from "../../../deploy/entryFile.mjs";
 import * as deploy from "../../../deploy/index.ts";
 import { readServiceConfig } from "../../../examples/deploy-service/config.ts";
-import type { DeployProposal } from "../../../examples/deploy-service/proposal.ts";
 import { pollUntil } from "../../support/cluster/kube.ts";
 import { CI_TOKEN, PROXY_SECRET, proxyHeaders } from "../../support/deployService/fixtures.ts";
-import { ServiceUnderTest, stackFileWithHeap } from "../../support/deployService/serviceUnderTest.ts";
+import {
+  diffOf,
+  refused,
+  ServiceUnderTest,
+  stackFileWithHeap,
+  suppressServiceLog,
+} from "../../support/deployService/serviceUnderTest.ts";
 
 const STEP: deploy.Step = {
   op: "update",
@@ -40,20 +45,10 @@ function affectedClients(name: string): deploy.Affected {
   return { changes, notes: ["A note."], checkedAt: new Date().toISOString(), seconds: 1 };
 }
 
-async function refused(answer: Promise<Response>, status: number, why: RegExp): Promise<void> {
-  const response = await answer;
-  assert.match(await response.text(), why);
-  assert.equal(response.status, status);
-}
-
 describe("the deploy service", () => {
   let service: ServiceUnderTest;
-  const { log } = console;
   beforeEach(async () => {
-    // Suppress only the service's log lines, because Mocha also reports through console.log.
-    mock.method(console, "log", (...said: unknown[]) => {
-      if (!String(said[0]).startsWith('{"time"')) log(...said);
-    });
+    suppressServiceLog();
     service = await new ServiceUnderTest().start();
   });
   afterEach(async () => {
@@ -295,8 +290,6 @@ describe("the deploy service", () => {
   });
 
   describe("a proposal's page", () => {
-    const diffOf = ({ files }: DeployProposal) => files?.diff.filter((line) => !/^[ @]/.test(line));
-
     it("shows losses, who is affected, the other changes, and last the collapsed objects", async () => {
       const part = (kind: deploy.PlanPart["kind"], title: string) => ({ kind, title, lines: ["a line"] });
       const parts = [part("danger", "Data that is lost"), part("change", "Restarts"), part("detail", "Objects")];
