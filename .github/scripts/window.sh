@@ -47,7 +47,7 @@ save_approval() {
     return
   fi
   require_key
-  signature=$(sign "$GITHUB_RUN_ID" "$GITHUB_SHA" "$FINGERPRINT")
+  signature=$(sign "$GITHUB_RUN_ID" "$GITHUB_SHA" "${FINGERPRINT:?}")
   echo "$GITHUB_SHA $FINGERPRINT $signature" > "$RUNNER_TEMP/approval.txt"
   report "apply-window.yml deploys the change in the window. To continue with the next stack afterwards, run \`gh workflow run apply.yml\`."
 }
