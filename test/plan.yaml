@@ -281,7 +281,7 @@ endurance/dayOne:
   last: {passed: 8, seconds: 269, date: 2027-01-01, commit: "916c93e9"}
 endurance/deployService:
   class: rotation
-  folders: [examples/deploy-service, deploy/engine]
+  folders: [examples/deploy-service, deploy/engine, deploy/plan]
   last: {passed: 12, seconds: 268, date: 2027-01-02, commit: "5072b005"}
 endurance/diskGuard:
   class: rotation

@@ -104,7 +104,7 @@ const STEP_DETAILS =
 const upgrade: CommandDefinition = {
   name: "upgrade",
   summary: "Take the next step of a Kafka upgrade",
-  details: `${STEP_DETAILS} --back only undoes a step whose deployment failed. It does not downgrade Kafka.`,
+  details: `${STEP_DETAILS} --back only undoes a step that waits for a maintenance window, or whose deployment failed. It does not downgrade Kafka.`,
   stack: {},
   options: [BACK_OPTION, ...DEPLOYMENT_OPTIONS],
   examples: ["upgrade shop --dry-run", "upgrade shop"],

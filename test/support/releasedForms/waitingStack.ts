@@ -5,8 +5,8 @@ import { PLAN_FOLDER_ENV, readPlanRequest } from "../../../stacks/plan/handover.
 import type { PlatformPlan } from "../../../stacks/plan/types.ts";
 import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import type { PreviousUpdate } from "../../../stacks/state/read.ts";
+import { after, CLOSED, hold, merge, OPEN, running, TUESDAY_NIGHT } from "../maintenance/decisions.ts";
 import { planAfter } from "../plans.ts";
-import { after, CLOSED, hold, merge, OPEN, running, TUESDAY_NIGHT } from "../settings/maintenance.ts";
 import type { EngineRun, EngineScenario } from "./engine.ts";
 import { inPlanFolder } from "./program.ts";
 

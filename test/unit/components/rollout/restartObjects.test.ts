@@ -9,10 +9,10 @@ import { getAtPath } from "../../../../components/shared/settings/path.ts";
 import { platformComponentSpecs } from "../../../../stacks/contents.ts";
 import { createPlatformContext } from "../../../../stacks/context.ts";
 import { readCommandInput } from "../../../support/agent/commandInputs.ts";
+import { TUESDAY_NIGHT } from "../../../support/maintenance/decisions.ts";
 import { STUB_PROGRAMS } from "../../../support/mocks/stacks.ts";
 import { BROKER_POOLS } from "../../../support/settings/brokerPools.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
-import { TUESDAY_NIGHT } from "../../../support/settings/maintenance.ts";
 
 const DEDICATED = { controllers: { mode: "dedicated", replicas: 3 }, kafka: { replicas: 3 } } as const;
 const UNCHANGED: PodSetWork = { existing: 3, restart: "none" };

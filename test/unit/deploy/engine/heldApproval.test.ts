@@ -9,12 +9,12 @@ import { listUnapprovedEffects } from "../../../../deploy/plan/heldApproval.ts";
 import { losses } from "../../../../deploy/plan/notices.ts";
 import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
 import { PLATFORM_RESOURCE_TYPE } from "../../../../stacks/state/read.ts";
+import { merge, running } from "../../../support/maintenance/decisions.ts";
 import { planAfter, planWith, previewOf } from "../../../support/plans.ts";
 import { type LibraryProject, openLibraryProject } from "../../../support/releasedForms/library.ts";
 import { BEFORE, stepEvent, WaitingStack } from "../../../support/releasedForms/waitingStack.ts";
 import { Workstation } from "../../../support/releasedForms/workstation.ts";
 import { begun, settings } from "../../../support/settings/deployments.ts";
-import { merge, running } from "../../../support/settings/maintenance.ts";
 
 const HEAP: SettingsInput = { kafka: { heap: "1200m" } };
 const TOPIC: SettingsInput = { topics: { items: { refunds: {} } } };

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { loadRunningStackSettings } from "../../../../deploy/stackSettings.ts";
 import { findDueDeployment, findHeldChanges, summarizePending } from "../../../../deploy/status/pending.ts";
+import { after, CLOSED, held, merge, OPEN, running, TUESDAY_NIGHT } from "../../../support/maintenance/decisions.ts";
 import { begun, settings } from "../../../support/settings/deployments.ts";
-import { after, CLOSED, held, merge, OPEN, running, TUESDAY_NIGHT } from "../../../support/settings/maintenance.ts";
 
 const TUESDAYS = { timeZone: "Europe/Berlin", windows: [{ days: ["Tue"], from: "02:00", to: "04:00" }] } as const;
 const HELD_ON_MONDAY = { lines: ["waiting for the window"], nodeSets: ["kafka"], heldAt: "2027-01-04T12:00:00Z" };

@@ -18,8 +18,6 @@ import { unfinishedNodeSettings } from "../../../../stacks/state/interrupted.ts"
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
-import { stackWithClientCas } from "../../../support/settings/clientCaStacks.ts";
-import { begun, finished, settings } from "../../../support/settings/deployments.ts";
 import {
   after as afterDeployment,
   assertRefused,
@@ -28,7 +26,9 @@ import {
   merge,
   running,
   TUESDAY_NIGHT,
-} from "../../../support/settings/maintenance.ts";
+} from "../../../support/maintenance/decisions.ts";
+import { stackWithClientCas } from "../../../support/settings/clientCaStacks.ts";
+import { begun, finished, settings } from "../../../support/settings/deployments.ts";
 
 const PREFIX = "kafka-platform:";
 const PLAIN = merge(TUESDAY_NIGHT, { preset: "none" });

@@ -17,12 +17,12 @@ import { flattenAppliedSettings, settingsDigest } from "../../../../stacks/state
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { findRemovals } from "../../../../stacks/state/removals.ts";
+import { listSettingEdits, type SettingEdit, withEdit } from "../../../support/generators/everySetting.ts";
 import { IN_CI, propertyRunCount } from "../../../support/generators/runCount.ts";
+import { after, CLOSED, liveNodes, merge, TUESDAY_NIGHT } from "../../../support/maintenance/decisions.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { OFFICE_LISTENER } from "../../../support/settings/additionalListeners.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../../support/settings/allComponents.ts";
-import { listSettingEdits, type SettingEdit, withEdit } from "../../../support/settings/everySetting.ts";
-import { after, CLOSED, liveNodes, merge, TUESDAY_NIGHT } from "../../../support/settings/maintenance.ts";
 
 const BASE = merge(ALL_COMPONENTS_ENABLED, TUESDAY_NIGHT, {
   kafka: { heap: "900m", config: { "queued.max.requests": "600" }, pools: { fast: { firstId: 10, replicas: 3 } } },

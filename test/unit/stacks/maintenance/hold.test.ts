@@ -8,11 +8,7 @@ import { holdRestarts, type WindowDecision } from "../../../../stacks/maintenanc
 import { NOW_ENV } from "../../../../stacks/maintenance/switches.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
-import { planAfter } from "../../../support/plans.ts";
-import { APPS_LISTENER, OFFICE_LISTENER } from "../../../support/settings/additionalListeners.ts";
-import { settings } from "../../../support/settings/deployments.ts";
-import { withEdit } from "../../../support/settings/everySetting.ts";
-import { loadTestSettings } from "../../../support/settings/load.ts";
+import { withEdit } from "../../../support/generators/everySetting.ts";
 import {
   after,
   assertRefused,
@@ -23,7 +19,11 @@ import {
   OPEN,
   running,
   TUESDAY_NIGHT,
-} from "../../../support/settings/maintenance.ts";
+} from "../../../support/maintenance/decisions.ts";
+import { planAfter } from "../../../support/plans.ts";
+import { APPS_LISTENER, OFFICE_LISTENER } from "../../../support/settings/additionalListeners.ts";
+import { settings } from "../../../support/settings/deployments.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
 
 const READER = { roles: [{ role: "consumer" as const, topics: ["orders"] }] };
 const BASE = merge(TUESDAY_NIGHT, {

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { NOW_ENV } from "../../../../stacks/maintenance/switches.ts";
-import { begun, settings } from "../../../support/settings/deployments.ts";
 import {
   CLOSED,
   held,
@@ -12,7 +11,8 @@ import {
   OPEN,
   running,
   TUESDAY_NIGHT,
-} from "../../../support/settings/maintenance.ts";
+} from "../../../support/maintenance/decisions.ts";
+import { begun, settings } from "../../../support/settings/deployments.ts";
 
 const withHeap = (heap: string, more: SettingsInput = {}): SettingsInput =>
   merge(TUESDAY_NIGHT, { preset: "none", kafka: { replicas: 3, heap } }, more);

@@ -10,7 +10,6 @@ import { describeManualChange } from "../../../../stacks/state/manualEdits/warni
 import { planPodWork } from "../../../../stacks/state/podWork.ts";
 import { findRemovals } from "../../../../stacks/state/removals.ts";
 import { podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
-import { begun, settings } from "../../../support/settings/deployments.ts";
 import {
   assertRefused,
   held,
@@ -19,7 +18,8 @@ import {
   merge,
   running,
   TUESDAY_NIGHT,
-} from "../../../support/settings/maintenance.ts";
+} from "../../../support/maintenance/decisions.ts";
+import { begun, settings } from "../../../support/settings/deployments.ts";
 
 const BASE = merge(TUESDAY_NIGHT, {
   preset: "none",

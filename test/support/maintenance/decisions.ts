@@ -11,8 +11,8 @@ import { createRolloutRecord } from "../../../stacks/state/interrupted.ts";
 import type { LiveKubernetesObject } from "../../../stacks/state/manualEdits/objects.ts";
 import type { PreviousUpdate } from "../../../stacks/state/read.ts";
 import { podTemplateDigests } from "../../../stacks/state/restartPlan.ts";
-import { deployed } from "./deployments.ts";
-import { loadTestSettings } from "./load.ts";
+import { deployed } from "../settings/deployments.ts";
+import { loadTestSettings } from "../settings/load.ts";
 
 export const [CLOSED, OPEN] = [new Date("2026-11-21T12:00Z"), new Date("2026-11-24T01:30Z")];
 export const TUESDAY_NIGHT = {
