@@ -43,10 +43,13 @@ save_approval() {
   [[ $pending == true ]] || return 0
   report "A change waits for the maintenance window of $name, so this run deploys no further stack."
   if [[ ${APPLY_IN_WINDOWS:-} != true ]]; then
-    report "To deploy the change, run \`gh workflow run apply.yml\` in the window, or add \`-f now=true\` to deploy it at once."
+    report "To deploy the change, run \`gh workflow run apply.yml\` in the window, or add \`-f now=true\` to deploy it at once. If it loses data, also add \`-f allow-data-loss=true\`."
     return
   fi
   require_key
+  # GitHub silently limits the retention of an artifact to that of the repository.
+  ((${GITHUB_RETENTION_DAYS:-30} >= 15)) ||
+    fail "The repository keeps artifacts for $GITHUB_RETENTION_DAYS days, so the approval may expire before the window. Raise that setting to 15 or more."
   signature=$(sign "$GITHUB_RUN_ID" "$GITHUB_SHA" "${FINGERPRINT:?}")
   echo "$GITHUB_SHA $FINGERPRINT $signature" > "$RUNNER_TEMP/approval.txt"
   report "apply-window.yml deploys the change in the window. To continue with the next stack afterwards, run \`gh workflow run apply.yml\`."
@@ -89,10 +92,13 @@ deploy_approved_change() {
   fi
   pending=$(has_pending preview)
   if [[ $pending == true ]]; then
+    # After a failed deployment, a lost pod may return with the new template until another deployment has finished.
+    [[ $(node -p 'require(process.argv[1]).isUpToDate' "$RUNNER_TEMP/result.json") == true ]] ||
+      fail "$name differs from its last approved commit, for example after a failed deployment. Run: gh workflow run apply.yml"
     report "No maintenance window of $name is open."
     return
   fi
-  report "The window of $name is open. If this job succeeds, continue with the next stack by running \`gh workflow run apply.yml\`."
+  report "The change in $name is due. If this job succeeds, continue with the next stack by running \`gh workflow run apply.yml\`."
   # A loss was confirmed when it began to wait, so no other loss is allowed here.
   exec bash .github/scripts/kafka-platform.sh up "$STACK" --approved "$FINGERPRINT"
 }

@@ -2,6 +2,7 @@
  * Extends the approval of a plan to the change that waited in it for a maintenance window. The approver has seen the settings,
  * restarts and losses of that change, but not its steps, so the steps must do nothing that the settings do not explain.
  */
+import { PAUSED_RULE_ID } from "../../stacks/maintenance/switches.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
 import { losesData } from "./dataLoss.ts";
@@ -11,24 +12,39 @@ import { describeLossStep } from "./notices.ts";
 import { formatObjectLabel } from "./objectChanges.ts";
 import { findPlatformOfStep } from "./stepPlatform.ts";
 
+interface ApprovalContext {
+  /** Whether the program may have other resources than those of one platform. */
+  readonly hasOwnProgram: boolean;
+  readonly whilePaused?: boolean | undefined;
+}
+
+/** An approval ends when a deployment takes its change back, even if the applied settings are the same as before. */
+const stillWaited = ({ held, change, lastHeld }: PlatformPlan): boolean =>
+  lastHeld?.change === (held?.change ?? change);
+
 /**
  * Lists what a later plan does in addition to deploying or holding the changes that waited in the approved plan.
- * @param hasOwnProgram whether the program may have other resources than those of one platform
  * @returns undefined if the later plan is not about those changes
  */
 export function listUnapprovedEffects(
   approved: string,
   plan: OperationResult,
-  hasOwnProgram: boolean,
+  { hasOwnProgram, whilePaused = false }: ApprovalContext,
 ): string[] | undefined {
   const { platformPlans: platforms = [], steps } = plan;
-  const covered = platforms.filter((platform) => coversHeldChange(approved, platform));
+  const covered = platforms.filter((platform) => coversHeldChange(approved, platform) && stillWaited(platform));
   const holdsOtherChange = platforms.some((platform) => platform.held && !covered.includes(platform));
   if (covered.length === 0 || holdsOtherChange) return undefined;
   const deploying = new Set<PlatformPlan | undefined>(covered.filter(({ held }) => held === undefined));
   if (deploying.size === 0) return steps.length === 0 ? [] : undefined;
   const isForeign = (step: Step): boolean => hasOwnProgram && !deploying.has(findPlatformOfStep(step, platforms));
+  // Nobody may be watching this deployment, so it must not act in a situation that needs a person.
+  const isPaused = covered.some(({ warnings }) => warnings.some(({ rule }) => rule === PAUSED_RULE_ID));
   return [
+    ...(isPaused && !whilePaused ? ["a deployment while the stack is paused"] : []),
+    ...(covered.some((platform) => platform.restartsOutsideWindow)
+      ? ["a restart outside the maintenance windows"]
+      : []),
     ...formatUndoneChanges(plan),
     ...losesData(steps).map(describeLossStep),
     ...steps.filter(isForeign).map((step) => `${step.op} ${formatObjectLabel(step)}`),

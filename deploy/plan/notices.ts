@@ -33,8 +33,8 @@ export function losses({ steps, warnings, platformPlans }: Plan): Losses {
  */
 export function listUnconfirmedLosses(plan: Plan): readonly string[] {
   if (plan.platformPlans === undefined) return losses(plan).lostData;
-  const ofPlatforms = plan.platformPlans.flatMap(({ losses: now, held, confirmedLosses }) => {
-    const confirmed = new Set(confirmedLosses);
+  const ofPlatforms = plan.platformPlans.flatMap(({ losses: now, held, lastHeld }) => {
+    const confirmed = new Set(lastHeld?.losses);
     return [...now.map(({ line }) => line), ...(held?.losses ?? [])].filter((line) => !confirmed.has(line));
   });
   return [...ofPlatforms, ...losesData(plan.steps).map(describeLossStep)];

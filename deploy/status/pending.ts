@@ -6,9 +6,12 @@ import {
   nextWindowStart,
 } from "../../components/maintenance/windows.ts";
 import type { Settings } from "../../components/settings.ts";
+import { copySettings, listRestartOnlyChanges } from "../../stacks/maintenance/changedSettings.ts";
 import { describeHeldChange } from "../../stacks/maintenance/pending.ts";
 import { listDeployedSettings } from "../../stacks/maintenance/runningSettings.ts";
+import { flattenAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import type { PreviousUpdate } from "../../stacks/state/read.ts";
+import { planPodChanges } from "../../stacks/state/restartPlan.ts";
 import type { StatusContext } from "./context.ts";
 import { formatInterval } from "./format.ts";
 import type { PendingStatus, PlatformStatus, StatusFinding } from "./report.ts";
@@ -37,7 +40,11 @@ export function findHeldChanges(
   const { maintenance } = wanted;
   const start = isWindowOpen(maintenance, now) ? undefined : nextWindowStart(maintenance, now);
   const until = start ? `the maintenance window on ${formatWindowTime(maintenance, start)}` : "the next deployment";
-  const { lines, nodeSets } = describeHeldChange(applied, wanted, { until, opensAt: (start ?? now).toISOString() });
+  // If only restart-only settings wait, the other edits of the stack file do not, because any deployment applies them.
+  const ahead = copySettings(wanted, applied, listRestartOnlyChanges(applied, wanted));
+  const waitsWhole = planPodChanges(flattenAppliedSettings(applied), ahead).some(({ restart }) => restart);
+  const nextWindow = { until, opensAt: (start ?? now).toISOString() };
+  const { lines, nodeSets } = describeHeldChange(waitsWhole ? applied : ahead, wanted, nextWindow);
   return nodeSets.length > 0 ? { lines, nodeSets, heldAt } : undefined;
 }
 

@@ -31,6 +31,14 @@ const isDue = ({ held, lockedAt = 0 }: DeployProposal): boolean =>
 /** Whether an interrupted update was that of a held proposal, and had not changed anything yet. */
 const canStayHeld = (proposal: DeployProposal): boolean => proposal.held !== undefined && !hasUpdateBegun(proposal);
 
+/** If somebody has withdrawn the change, the stack is as it was before the approval, and the approved plan would begin again. */
+function assertStillWaits({ pending, steps }: deploy.OperationResult): void {
+  if (pending !== undefined && steps.length > 0)
+    throw new Error(
+      "The stack no longer has this waiting change, because it was deployed with other settings. Nothing was changed.",
+    );
+}
+
 /** If a stack has several platforms, the earliest window counts, and the update in that window returns the next. */
 function findWaitingChange({ pending, platformPlans = [] }: deploy.UpResult): WaitingChange | undefined {
   const [opensAt = new Date().toISOString()] = platformPlans.flatMap(({ held }) => held?.opensAt ?? []).sort();
@@ -108,7 +116,17 @@ export class ProposalUpdates {
       const approved = proposal.approval?.fingerprint ?? "";
       const dataLoss = proposal.review?.losesData ? "allow" : "refuse";
       const options = this.#workspaces.options(proposal);
-      this.#recordResult(proposal, await up(proposal.stack, { ...options, approved, dataLoss, signal, onEvent }));
+      this.#recordResult(
+        proposal,
+        await up(proposal.stack, {
+          ...options,
+          approved,
+          dataLoss,
+          signal,
+          onEvent,
+          ...(proposal.held && { checkPlan: assertStillWaits }),
+        }),
+      );
     } catch (error) {
       if (error instanceof StackLockedError) {
         this.#recordLock(proposal, error.holders);

@@ -26,11 +26,15 @@ export function hasRestartBegun(
   );
   const changesTo = (settings: Settings) =>
     (planPodChangesIfKnown(previous, settings, templates) ?? []).filter(({ name }) => visible.includes(name));
+  const toApplied = changesTo(applied);
+  // If a new release changes the template, the applied template cannot be built, so compare with the wanted one too.
+  const mayHaveBegun = (name: string): boolean =>
+    !(name in templates) ||
+    (templates[name]?.others !== undefined && toApplied.some((change) => change.name === name && change.restart));
   return (
-    changesTo(applied).some(({ interruption }) => interruption === "undone") ||
-    // If a new release changes the template, the applied template cannot be built, so compare with the wanted one too.
+    toApplied.some(({ interruption }) => interruption === "undone") ||
     changesTo(wanted).some(
-      ({ name, interruption }) => interruption === "done" || (interruption === "continued" && !(name in templates)),
+      ({ name, interruption }) => interruption === "done" || (interruption === "continued" && mayHaveBegun(name)),
     )
   );
 }
@@ -62,5 +66,5 @@ function hasSettled(live: readonly LiveKubernetesObject[]): boolean {
   const templates = readRolledOutTemplates(live);
   return listLiveStatefulSets(live)
     .filter(({ name }) => name !== SHARED_SERVICES.ksqldb.app)
-    .every(({ name }) => name in templates && templates[name]?.hasUnreadyPods !== true);
+    .every(({ name }) => name in templates && !templates[name]?.others && templates[name]?.hasUnreadyPods !== true);
 }

@@ -35,6 +35,8 @@ export interface WindowDecision {
   readonly waiting?: WaitingChange;
   /** Whether pods may restart only because a window is open, so that the restart Jobs must check the window again. */
   readonly needsWindow?: boolean;
+  /** Whether the deployment finishes an earlier restart although no window is open. */
+  readonly restartsOutsideWindow?: boolean;
 }
 
 export interface WaitingChange {
@@ -103,8 +105,8 @@ export async function holdRestarts(
   }
   if (listRestarts(previous, wanted).length === 0) return asWritten;
   const live = await listLiveObjects().catch(() => []);
-  if (listRestarts(previous, wanted, live).length === 0 || mustFinishRestart(previous, deployed, wanted, live))
-    return asWritten;
+  if (listRestarts(previous, wanted, live).length === 0) return asWritten;
+  if (mustFinishRestart(previous, deployed, wanted, live)) return { ...asWritten, restartsOutsideWindow: !isOpen };
 
   const warnings = checkChangeForWindow(previous, loaded, startDay, used);
   const lastRestarted =

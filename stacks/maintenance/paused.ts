@@ -6,7 +6,7 @@ import { commandLine } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage, printable } from "../../kafka/values/messageText.ts";
 import { getField } from "../apiServer/fieldValues.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
-import { isSwitchedOn, WHILE_PAUSED_ENV } from "./switches.ts";
+import { isSwitchedOn, PAUSED_RULE_ID, WHILE_PAUSED_ENV } from "./switches.ts";
 
 /** Returns the reason of the pause, or undefined if the stack is not paused. */
 export type PauseLookup = (settings: Settings) => Promise<string | undefined>;
@@ -31,7 +31,7 @@ export async function findPauseProblems(
 ): Promise<SettingsProblem[]> {
   const isGuarded = settings.unattended && !isSwitchedOn(WHILE_PAUSED_ENV);
   const problem = {
-    rule: "paused",
+    rule: PAUSED_RULE_ID,
     severity: isGuarded && !isPreview ? "error" : "warning",
     path: `ConfigMap ${PAUSE_CONFIG_MAP_NAME}`,
     expected: "a stack that is not paused",

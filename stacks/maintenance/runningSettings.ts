@@ -41,7 +41,8 @@ function readFixedTemplates(
   previous: PreviousUpdate,
   live: readonly LiveKubernetesObject[],
 ): Readonly<Partial<Record<string, object>>> {
-  if (isUnfinished(previous)) return readRolledOutTemplates(live);
+  if (isUnfinished(previous))
+    return Object.fromEntries(Object.entries(readRolledOutTemplates(live)).filter(([, found]) => !found?.others));
   const inUse = listLiveStatefulSets(live).filter(({ isObserved, status }) => isObserved && status?.updatedReplicas);
   return Object.fromEntries(inUse.map(({ name, spec }) => [name, spec?.template]));
 }

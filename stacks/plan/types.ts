@@ -65,6 +65,9 @@ export interface HeldChange {
   readonly change: string;
 }
 
+/** The part of a held change that Pulumi's state stores. */
+export type RecordedHeldChange = Pick<HeldChange, "change" | "losses">;
+
 export interface PlatformPlan extends Removals {
   /** The name of the platform, if it has one. */
   readonly name?: string;
@@ -78,8 +81,10 @@ export interface PlatformPlan extends Removals {
   /** The objects that the state contains and the cluster lacks. The deploy library refreshes in order to recreate them. */
   readonly missingObjects: readonly ObjectReference[];
   readonly held?: HeldChange;
-  /** The lines of the losses that were confirmed with the last deployment, which held them for a maintenance window. */
-  readonly confirmedLosses?: readonly string[];
+  /** The change that the last deployment held. Its losses were confirmed then, and need no second confirmation. */
+  readonly lastHeld?: RecordedHeldChange;
+  /** Set if the deployment finishes an earlier restart although no maintenance window is open. */
+  readonly restartsOutsideWindow?: true;
   readonly settings: readonly ChangedSetting[];
   /** These three lists describe the changes to topics, users and existing volumes, one line each. */
   readonly topics: readonly string[];

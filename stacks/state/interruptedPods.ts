@@ -43,11 +43,13 @@ function runsTemplate(
   alternatives: readonly unknown[],
 ): boolean {
   if (running === undefined) return false;
-  const found = { metadata: running.metadata, spec: running.spec };
-  return alternatives.every((other) =>
-    other === undefined
-      ? containsValue(found, wanted) && !hasExtraValue(found, wanted)
-      : hasTemplateChange(found, other, wanted),
+  const { metadata, spec, others = [] } = running;
+  return [{ metadata, spec }, ...others].every((found) =>
+    alternatives.every((other) =>
+      other === undefined
+        ? containsValue(found, wanted) && !hasExtraValue(found, wanted)
+        : hasTemplateChange(found, other, wanted),
+    ),
   );
 }
 

@@ -21,6 +21,7 @@ import type { CertManagerRelease } from "../../components/certificates/release.t
 import type { RolloutState } from "../../components/context.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
+import type { RecordedHeldChange } from "../plan/types.ts";
 import { type AppliedSettingsByPath, parseAppliedValues } from "./appliedSettings.ts";
 import { type DeployedObjects, extractDeployedObjects } from "./deployedObjects.ts";
 import {
@@ -105,8 +106,8 @@ export interface FinishedUpdateRecord {
   readonly podTemplates: PodTemplateDigests;
   /** The id of the approvals in the rollout record, if it has any. */
   readonly usedApprovals?: string;
-  /** The lines of the losses that wait for a maintenance window, if there are any. The deployment's plan listed them. */
-  readonly heldLosses?: readonly string[];
+  /** The change that the deployment left for a maintenance window, if there is one. */
+  readonly held?: RecordedHeldChange;
 }
 
 /**
@@ -132,8 +133,8 @@ export interface PreviousUpdate extends PlanOutputs {
   readonly clusterId?: string;
   /** See {@link FinishedUpdateRecord.usedApprovals}. */
   readonly usedApprovals?: string | undefined;
-  /** See {@link FinishedUpdateRecord.heldLosses}. */
-  readonly heldLosses?: readonly string[] | undefined;
+  /** See {@link FinishedUpdateRecord.held}. */
+  readonly held?: RecordedHeldChange | undefined;
   /** The output `pending`. It is text for people, so only a warning may depend on it. */
   readonly pending?: readonly string[];
   readonly drawn?: GeneratedState;
@@ -235,7 +236,7 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
     ...(typeof clusterId === "string" && { clusterId }),
     applied,
     usedApprovals: finished?.usedApprovals,
-    heldLosses: finished?.heldLosses,
+    held: finished?.held,
     podTemplates: finished?.podTemplates ?? podTemplates,
     deployed: extractDeployedObjects(resources, location.urnStart, resourceNamePrefix(location.name)),
     drawn: {

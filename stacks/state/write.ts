@@ -13,7 +13,7 @@ import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { type ResourceScope, ROOT_RESOURCE_SCOPE } from "../../components/shared/scope.ts";
 import { formatRestarts } from "../plan/text.ts";
-import type { PlatformPlan } from "../plan/types.ts";
+import type { PlatformPlan, RecordedHeldChange } from "../plan/types.ts";
 import {
   flattenAppliedSettings,
   formatAppliedSettings,
@@ -58,7 +58,7 @@ export interface CompletionOutputs {
  * Records that the deployment has finished.
  * @param rolloutStash the result of {@link writeRolloutRecord}
  * @param dependencies the resources that must be ready first, together with their own dependencies
- * @param heldLosses see {@link FinishedUpdateRecord.heldLosses}
+ * @param held see {@link FinishedUpdateRecord.held}
  */
 export function writeFinishedUpdateRecord(
   record: RolloutRecord,
@@ -66,7 +66,7 @@ export function writeFinishedUpdateRecord(
   rolloutStash: pulumi.Stash,
   dependencies: readonly pulumi.Resource[],
   scope: ResourceScope,
-  heldLosses: readonly string[] = [],
+  held?: RecordedHeldChange,
 ): CompletionOutputs {
   const { number } = record;
   const isRecorded = pulumi.output(rolloutStash.input).apply((stored: RolloutRecord) => stored.number === number);
@@ -76,7 +76,7 @@ export function writeFinishedUpdateRecord(
     settings: flattenAppliedSettings(settings),
     podTemplates: podTemplateDigests(settings),
     ...(record.approvals?.id !== undefined && { usedApprovals: record.approvals.id }),
-    ...(heldLosses.length > 0 && { heldLosses }),
+    ...(held && { held: { change: held.change, losses: held.losses } }),
   } as const;
   const isApplied = stashAfterDeploymentCompletes(finished satisfies FinishedUpdateRecord, dependencies, scope);
   // Waiting for both Stashes here delays all of the stack's outputs until the deployment has finished, because Pulumi

@@ -31,7 +31,8 @@ function windowAt(time: number): SettingsInput {
   return { maintenance: { timeZone: "UTC", windows: [{ days, from, to: from }] } };
 }
 const CLOSED = windowAt(Date.now() + 3 * DAY);
-const USER = { roles: loadRoles(LOAD_TOPIC) };
+/** Each user needs its own object, because `rotate` cannot edit a YAML alias. */
+const user = () => ({ roles: loadRoles(LOAD_TOPIC) });
 const isRefusedBy = (expected: string) => (error: unknown) =>
   error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === expected);
 
@@ -45,7 +46,7 @@ describe("maintenance windows", function () {
     platform.keep({
       kafka: { storage: { class: "gp3", data: "2Gi" } },
       security: { mode: "scram" },
-      users: { items: { app: USER, partner: USER, billing: USER } },
+      users: { items: { app: user(), partner: user(), billing: user() } },
     });
     const release = await checkOutRelease(RELEASE);
     try {
@@ -59,10 +60,11 @@ describe("maintenance windows", function () {
   });
   after(() => platform.close());
 
-  const login = (user: string) => platform.login(`kafka-client-${user}`);
+  const login = (name: string) => platform.login(`kafka-client-${name}`);
   async function describeBroker(name: string): Promise<string> {
     const [kafka] = (await platform.pods.get(name)).spec?.containers ?? [];
-    const heap = kafka?.env?.find((variable) => variable.name === "KAFKA_HEAP_OPTS")?.value;
+    // The first heap is that of the storage formatter.
+    const heap = kafka?.command?.findLast((argument) => argument.startsWith("KAFKA_HEAP_OPTS="));
     return `${/-Xmx\w+/.exec(heap ?? "")?.[0]} ${kafka?.resources?.limits?.["memory"]}`;
   }
   async function replacePod(name: string, remove: () => Promise<void>): Promise<void> {
@@ -73,22 +75,30 @@ describe("maintenance windows", function () {
     );
     await platform.pods.untilReady("kafka", 3, 300);
   }
+  /** The local cluster has no driver that expands volumes, so this function reports the size that each claim requests. */
+  async function completeExpansions(size: string): Promise<void> {
+    const { core } = platform.pods;
+    for (const pod of BROKER_PODS) {
+      const claim = { name: `data-${pod}`, namespace: platform.stack.namespace };
+      await pollUntil(`${claim.name} requests ${size}`, 180, async () => {
+        const { spec } = await core.readNamespacedPersistentVolumeClaim(claim);
+        return spec?.resources?.requests?.["storage"] === size;
+      });
+      const body = [{ op: "replace", path: "/status/capacity/storage", value: size }];
+      await core.patchNamespacedPersistentVolumeClaimStatus({ ...claim, body });
+    }
+  }
 
   it("keep a heap of 0.6.0 waiting, and announce and expand the volumes that waited with it", async () => {
     const plan = await platform.preview();
     assert.match(plan.warnings.map(({ text }) => text).join("\n"), /\[pending-change-deployed\] kafka\.storage\.data/);
-    const { pending = [] } = await platform.up({}, { plan, dataLoss: "allow" });
+    const [{ pending = [] }] = await Promise.all([
+      platform.up({}, { plan, dataLoss: "allow" }),
+      completeExpansions("3Gi"),
+    ]);
     assert.match(
       pending.join("\n"),
       /^waiting for the maintenance window on .*\(UTC\)\n.*\n {2}kafka\.heap: .*"256m"$/,
-    );
-    const { items } = await platform.pods.core.listNamespacedPersistentVolumeClaim({
-      namespace: platform.stack.namespace,
-    });
-    const claims = items.filter(({ metadata }) => /^data-kafka-\d$/.test(metadata?.name ?? ""));
-    assert.deepEqual(
-      claims.map(({ spec }) => spec?.resources?.requests?.["storage"]),
-      ["3Gi", "3Gi", "3Gi"],
     );
     const again = await platform.preview();
     assert.deepEqual([again.isUpToDate, again.pending, await listStopped()], [true, pending, []]);
@@ -163,15 +173,19 @@ describe("maintenance windows", function () {
   });
 
   it("ask for a loss of data when it begins to wait, and refuse to let a new topic wait with it", async () => {
-    platform.keep({ ...CLOSED, kafka: { config: { "offsets.retention.minutes": 20_160 } } });
-    platform.configure();
+    const lowered = { kafka: { config: { "offsets.retention.minutes": 20_160 } } };
+    platform.keep(CLOSED);
+    platform.configure(lowered);
     assert.equal((await platform.stack.run("up", "--yes")).code, 8);
     const confirmed = await platform.stack.run("up", "--yes", "--allow-data-loss");
     assert.equal(confirmed.code, 0, confirmed.output);
-    const atOnce = await platform.preview({}, { now: true });
+    const atOnce = await platform.preview(lowered, { now: true });
     assert.deepEqual([atOnce.pending, atOnce.platformPlans?.[0]?.losses.length], [undefined, 1]);
     assert.deepEqual(listUnconfirmedLosses(atOnce), []);
-    await assert.rejects(platform.up({ topics: { items: { refunds: {} } } }), isRefusedBy("restart-outside-window"));
+    await assert.rejects(
+      platform.up({ ...lowered, topics: { items: { refunds: {} } } }),
+      isRefusedBy("restart-outside-window"),
+    );
   });
 
   it("refuse an unattended deployment of a paused stack", async () => {
@@ -181,7 +195,6 @@ describe("maintenance windows", function () {
       body: body as V1ConfigMap,
     });
     const unattended = { unattended: true, deletionProtection: true };
-    const withoutLoss = { kafka: { config: { "offsets.retention.minutes": null } } };
-    await assert.rejects(platform.up({ ...unattended, ...withoutLoss }, { dataLoss: "allow" }), isRefusedBy("paused"));
+    await assert.rejects(platform.up(unattended, { dataLoss: "allow" }), isRefusedBy("paused"));
   });
 });

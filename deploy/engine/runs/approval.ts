@@ -14,12 +14,13 @@ export const KEEP_WAITING: PlanRequest = { keepsWaiting: true };
 /** Returns undefined if the approval covers the plan, or if no approval is required. */
 export function findApprovalError(
   plan: OperationResult,
-  { approved, program }: PreviewOptions,
+  { approved, program, whilePaused }: PreviewOptions,
 ): NotApprovedError | undefined {
   if (approved === undefined) return undefined;
   const differs = diffFingerprints(approved, plan.fingerprint ?? "");
   if (differs.length === 0) return undefined;
-  const added = differs.some(isContextPart) ? undefined : listUnapprovedEffects(approved, plan, program === undefined);
+  const context = { hasOwnProgram: program === undefined, whilePaused };
+  const added = differs.some(isContextPart) ? undefined : listUnapprovedEffects(approved, plan, context);
   if (added === undefined) return new NotApprovedError(plan.stack, differs, plan);
   return added.length === 0 ? undefined : new NotApprovedError(plan.stack, ["steps"], plan, added);
 }

@@ -20,16 +20,21 @@ export interface LiveStatefulSet {
   readonly pods: readonly V1Pod[];
 }
 
-/** The template from which all pods of a StatefulSet were created. */
-export interface RolledOutTemplate {
+interface PodTemplate {
   readonly metadata?: unknown;
   readonly spec?: unknown;
+}
+
+/** The template from which the pods of a StatefulSet were created. */
+export interface RolledOutTemplate extends PodTemplate {
+  /** The other templates, if the pods differ. For example, only some of them may have a manual fix. */
+  readonly others?: readonly PodTemplate[];
   readonly hasUnreadyPods?: boolean;
   /** See {@link LiveStatefulSet.manualSize}. */
   readonly manualSize?: number | undefined;
 }
 
-/** The key is the name of the StatefulSet. A StatefulSet is missing if its pods differ, or if nothing is known about them. */
+/** The key is the name of the StatefulSet. A StatefulSet is missing if its pods may still change, or are unknown. */
 export type RolledOutTemplates = Readonly<Partial<Record<string, RolledOutTemplate>>>;
 
 function listPods(objects: readonly LiveKubernetesObject[]): V1Pod[] {
@@ -59,17 +64,18 @@ const isRunningRestartJob = ({ metadata, status }: V1Pod): boolean =>
   !["Succeeded", "Failed"].includes(status?.phase ?? "");
 
 /** @param isRestarting whether the Job of an interrupted deployment may still replace outdated pods */
-function findCommonTemplate(
+function listPodTemplates(
   { spec, status, pods, isObserved, manualSize }: LiveStatefulSet,
   isRestarting: boolean,
-): Pick<RolledOutTemplate, "metadata" | "spec"> | undefined {
-  if (!isObserved || status === undefined) return undefined;
+): PodTemplate[] {
+  if (!isObserved || status === undefined) return [];
   // The API server omits `updatedReplicas` if it is zero.
-  if (status.updatedReplicas === status.replicas || (manualSize === 0 && status.replicas === 0)) return spec?.template;
+  if (status.updatedReplicas === status.replicas || (manualSize === 0 && status.replicas === 0))
+    return spec ? [spec.template] : [];
   const running = pods.filter(({ metadata }) => metadata?.deletionTimestamp === undefined);
-  const revisions = new Set(running.map(({ metadata }) => metadata?.labels?.["controller-revision-hash"]));
+  const byRevision = new Map(running.map((pod) => [pod.metadata?.labels?.["controller-revision-hash"], pod]));
   // The StatefulSet no longer has the template of its pods, but each pod has all fields of that template.
-  return !isRestarting && running.length === spec?.replicas && revisions.size === 1 ? running[0] : undefined;
+  return !isRestarting && running.length === spec?.replicas ? [...byRevision.values()] : [];
 }
 
 /**
@@ -89,11 +95,14 @@ export function readRolledOutTemplates(
   ];
   return Object.fromEntries(
     sets.flatMap((set): [string, RolledOutTemplate][] => {
-      const template = findCommonTemplate(set, isRestarting);
+      const [template, ...others] = listPodTemplates(set, isRestarting).map(({ metadata, spec }) => ({
+        metadata,
+        spec,
+      }));
       if (template === undefined) return [];
       const hasUnreadyPods = set.status?.readyReplicas !== set.spec?.replicas;
       return [
-        [set.name, { metadata: template.metadata, spec: template.spec, hasUnreadyPods, manualSize: set.manualSize }],
+        [set.name, { ...template, ...(others.length > 0 && { others }), hasUnreadyPods, manualSize: set.manualSize }],
       ];
     }),
   );

@@ -28,15 +28,15 @@ async function planDeployment(previous: PreviousUpdate, input: SettingsInput, no
   const plan: PlatformPlan = {
     ...planAfter(previous, decision.settings),
     ...(held && { held }),
-    ...(previous.heldLosses && { confirmedLosses: previous.heldLosses }),
+    ...(previous.held && { lastHeld: previous.held }),
   };
   const applied = flattenAppliedSettings(decision.settings);
-  const heldLosses = held?.losses.length ? held.losses : undefined;
-  return { previous, plan, next: { ...after(previous, decision), applied, heldLosses } };
+  const recorded = held && { change: held.change, losses: held.losses };
+  return { previous, plan, next: { ...after(previous, decision), applied, held: recorded } };
 }
 
-const toRecord = ({ applied, heldLosses }: PreviousUpdate): object => ({
-  inputs: { input: { format: 2, settings: applied, heldLosses } },
+const toRecord = ({ applied, held }: PreviousUpdate): object => ({
+  inputs: { input: { format: 2, settings: applied, held } },
 });
 
 export class WaitingStack {
@@ -73,7 +73,7 @@ export class WaitingStack {
     const stage = this.stages[this.deployed.includes("whole") ? 2 : Math.min(this.deployed.length, 1)];
     if (stage === undefined) throw new Error("The stack has no such stage.");
     const { previous, plan, next } = stage[kind];
-    const isSame = plan.settings.length === 0 && String(previous.heldLosses) === String(next.heldLosses);
+    const isSame = plan.settings.length === 0 && previous.held?.change === next.held?.change;
     const states = { old: toRecord(previous), new: toRecord(next) };
     emit(stepEvent(isSame ? "same" : "update", "pulumi:index:Stash", "applied", states));
     if (kind === "whole") for (const event of this.events) emit(event);

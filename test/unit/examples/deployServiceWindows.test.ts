@@ -96,6 +96,16 @@ describe("the deploy service with maintenance windows", () => {
       assert.equal(service.ups.length, 2);
     });
 
+    it("is not deployed from the start again if somebody has withdrawn its change", async () => {
+      await holdHeap();
+      const up = await skipAndStart(3 * DAY);
+      const check = (plan: object) => () => up.checkPlan?.({ steps: [{}], ...plan } as never);
+      assert.throws(check({ pending: ["waiting"] }), /no longer has this waiting change/);
+      check({})();
+      up.end();
+      assert.equal(await stateOf(1), "applied");
+    });
+
     it("waits for the next window if the service has missed one", async () => {
       await holdHeap();
       const next = new Date(Date.now() + 10 * DAY).toISOString();

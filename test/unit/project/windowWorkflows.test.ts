@@ -74,7 +74,7 @@ describe("the workflows for maintenance windows", () => {
 
 describeOnLinux("the script for maintenance windows", () => {
   const STACK = "a/b/prod";
-  const PENDING = JSON.stringify({ pending: ["waiting for the maintenance window"] });
+  const PENDING = JSON.stringify({ pending: ["waiting for the maintenance window"], isUpToDate: true });
   const PROGRAMS: Variables = {
     gh: '[ -z "$OFFLINE" ] || exit 1; case "$2" in */zip) cat "artifact-$(basename "$(dirname "$2")")" ;; *) printf %s "$LISTED" ;; esac',
     unzip: 'cat "$2"',
@@ -179,6 +179,17 @@ describeOnLinux("the script for maintenance windows", () => {
       const { status, commands } = deploy(variables);
       assert.deepEqual([status, commands.match(/^up .*/m)], [0, null]);
     }
+  });
+
+  it("fails outside a window if the stack is not as the approved deployment left it", () => {
+    const { status, log, commands } = deploy({ PREVIEW: PENDING.replace("true", "false") });
+    assert.deepEqual([status, commands.match(/^up .*/m)], [1, null]);
+    assert.match(log, /::error::.*gh workflow run apply\.yml/);
+  });
+
+  it("keeps no approval that the repository would delete before the window", () => {
+    const { status, approval } = save({ GITHUB_RETENTION_DAYS: "3" });
+    assert.deepEqual([status, approval], [1, ""]);
   });
 
   it("deploys the approved fingerprint in the window, allows no further loss, and keeps the exit code", () => {

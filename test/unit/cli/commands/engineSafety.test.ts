@@ -117,9 +117,9 @@ describe("the commands that run the engine", () => {
     const refused = await run(planWith({ held }));
     assert.equal(refused.status, 8);
     assert.match(refused.stderr, /^Data that is lost in the maintenance window:\n {2}consumer groups: /m);
-    assert.equal((await run(planWith({ held, confirmedLosses: losses }))).status, 0);
-    assert.equal((await run(planOfChange({}, lowered, { confirmedLosses: losses }))).status, 0);
-    assert.equal((await run(planOfChange({}, lowered, { confirmedLosses: ["another loss"] }))).status, 8);
+    assert.equal((await run(planWith({ held, lastHeld: held }))).status, 0);
+    assert.equal((await run(planOfChange({}, lowered, { lastHeld: held }))).status, 0);
+    assert.equal((await run(planOfChange({}, lowered, { lastHeld: { ...held, losses: ["another loss"] } }))).status, 8);
   });
 
   it("up --yes deploys nothing if the program hands over no plan", async () => {

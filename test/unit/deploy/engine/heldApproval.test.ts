@@ -57,7 +57,7 @@ describe("the approval of a plan in which a change waits", () => {
 
   it("does not cover a stack file that differs only in what waits", async () => {
     await use(merge({ kafka: { heap: "1300m" } }, TOPIC));
-    await assert.rejects(deploy(), notApproved(["settings"], /approved plan: the settings differ\./));
+    await assert.rejects(deploy(), notApproved(["settings", "steps"], /approved plan: the settings differ/));
     stack.isOpen = true;
     await assert.rejects(deploy(), notApproved(["settings", "steps"]));
     assert.deepEqual(stack.deployed, []);
@@ -130,6 +130,22 @@ describe("the approval of a plan in which a change waits", () => {
     assert.deepEqual(stack.deployed, ["held"]);
   });
 
+  it("does not cover its change after that was withdrawn, although the applied settings are the same", async () => {
+    await deploy();
+    Object.assign(stack, { isOpen: true, findings: { lastHeld: { change: "another change", losses: [] } } });
+    await assert.rejects(deploy(), NotApprovedError);
+    assert.deepEqual(stack.deployed, ["held"]);
+  });
+
+  it("covers a paused stack only with the option whilePaused", async () => {
+    await deploy();
+    const pause = { rule: "paused", severity: "warning", path: "", found: "", expected: "", remedy: "" };
+    Object.assign(stack, { isOpen: true, findings: { warnings: [pause] } });
+    await assert.rejects(deploy(), notApproved(["steps"], /while the stack is paused$/));
+    await deploy({ whilePaused: true });
+    assert.deepEqual(stack.deployed, ["held", "whole"]);
+  });
+
   it("does not cover a step outside the window", async () => {
     await deploy();
     project.useEngine({ ...stack.scenario, step: "update" });
@@ -147,6 +163,12 @@ describe("the approval of a plan in which a change waits", () => {
       /Not in the plan: StatefulSet kafka: the deployment removes spec$/,
     ],
     [
+      "finishes a restart by day",
+      { restartsOutsideWindow: true },
+      stepEvent("update", STATEFUL_SET, "brokers", named),
+      /Not in the plan: a restart outside the maintenance windows$/,
+    ],
+    [
       "replaces a resource that holds data",
       {},
       stepEvent("replace", STATEFUL_SET, "brokers", named),
@@ -154,7 +176,7 @@ describe("the approval of a plan in which a change waits", () => {
     ],
   ];
   for (const [effect, findings, event, text] of unseen) {
-    it(`does not cover a deployment in the window that ${effect}`, async () => {
+    it(`does not cover a later deployment that ${effect}`, async () => {
       await deploy();
       Object.assign(stack, { isOpen: true, findings, events: [event] });
       await assert.rejects(deploy({ dataLoss: "allow" }), notApproved(["steps"], text));
@@ -180,9 +202,14 @@ describe("the approval of a plan in which a change waits", () => {
 });
 
 describe("the approval of a plan with several platforms", () => {
-  const deploying = (name: string, change = name): PlatformPlan => planWith({ name, change });
+  const deploying = (name: string, change = name): PlatformPlan =>
+    planWith({ name, change, lastHeld: { change, losses: [] } });
   const waiting = (name: string, change = name): PlatformPlan =>
-    planWith({ name, held: { lines: [], opensAt: "", nodeSets: [], losses: [], change } });
+    planWith({
+      name,
+      lastHeld: { change, losses: [] },
+      held: { lines: [], opensAt: "", nodeSets: [], losses: [], change },
+    });
   const stashOf = (platform: string): Step => {
     const [type, name] = ["pulumi:index:Stash", `${platform}-applied`];
     const urn = `urn:pulumi:shop::p::${PLATFORM_RESOURCE_TYPE}$${type}::${name}`;
@@ -192,7 +219,7 @@ describe("the approval of a plan with several platforms", () => {
     previewOf(planWith(), { platformPlans, steps: changed.map(stashOf) });
   const approve = (...plans: PlatformPlan[]): string => fingerprintPlan(toPreview(plans), createPlanRecorder(), "", "");
   const countUnapproved = (approved: string, plans: PlatformPlan[], ...changed: string[]): number | undefined =>
-    listUnapprovedEffects(approved, toPreview(plans, changed), true)?.length;
+    listUnapprovedEffects(approved, toPreview(plans, changed), { hasOwnProgram: true })?.length;
 
   it("covers each platform in its own window", () => {
     const approved = approve(waiting("eu"), waiting("us"));

@@ -49,6 +49,10 @@ describe("the pending lines", () => {
     assert.match(linesOf(NEW_HEAP, new Date("2026-11-25T12:00Z"))?.[0] ?? "", /Tue 2026-12-01 02:00/);
   });
 
+  it("leave out an edit that the next deployment applies at once", () => {
+    assert.deepEqual(linesOf(merge(NEW_HEAP, { kafka: { retention: "30d" } })), linesOf(NEW_HEAP));
+  });
+
   it("are gone once the change is out of the stack file, even after failed deployments", () => {
     const withTopic = merge(STACK, { topics: { items: { refunds: {} } } });
     const failed = begun(begun(running(STACK), NEW_HEAP), withTopic);

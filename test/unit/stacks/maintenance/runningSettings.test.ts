@@ -54,6 +54,7 @@ describe("a deployment outside the maintenance windows after an unfinished deplo
   it("finishes a restart that has begun, but not if the pods cannot be seen", async () => {
     const decision = await hold(failed, stack(HEAP), liveNodes(old, { templates, restarted: 1 }));
     assert.deepEqual([decision.settings.kafka.heap, decision.waiting], ["288m", undefined]);
+    assert.equal(decision.restartsOutsideWindow, true);
     await assertRefused(hold(failed, stack(HEAP)), OUTSIDE, /could not be listed/);
   });
 
@@ -130,6 +131,13 @@ describe("a deployment outside the maintenance windows after a manual fix", () =
     const failed = { ...last, record: { ...record, manualTemplates: podTemplateDigests(fixed) } };
     const decision = await held(failed, stack(MEMORY, HEAP), live);
     assert.equal(decision.settings.kafka.resources.limits.memory, "1100Mi");
+    assertNoRestart(decision, live);
+  });
+
+  it("does not mistake the pods with and without the fix for the restart of a later deployment that failed", async () => {
+    const input = stack(MEMORY, HEAP);
+    const live = liveNodes(old, { templates: fixed, restarted: 1 });
+    const decision = await held(begun(running(stack(MEMORY)), input), input, live);
     assertNoRestart(decision, live);
   });
 
