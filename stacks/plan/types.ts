@@ -4,6 +4,7 @@
  */
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { ManualChange, ObjectReference } from "../state/manualEdits/types.ts";
+import type { RecordedHeldChange } from "../state/read.ts";
 import type { PodSetChange } from "../state/restartPlan.ts";
 
 export interface Loss {
@@ -64,9 +65,6 @@ export interface HeldChange {
   /** The value that {@link PlatformPlan.change} will have in the window, if nothing else is deployed until then. */
   readonly change: string;
 }
-
-/** The part of a held change that Pulumi's state stores. */
-export type RecordedHeldChange = Pick<HeldChange, "change" | "losses">;
 
 export interface PlatformPlan extends Removals {
   /** The name of the platform, if it has one. */

@@ -21,7 +21,6 @@ import type { CertManagerRelease } from "../../components/certificates/release.t
 import type { RolloutState } from "../../components/context.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
-import type { RecordedHeldChange } from "../plan/types.ts";
 import { type AppliedSettingsByPath, parseAppliedValues } from "./appliedSettings.ts";
 import { type DeployedObjects, extractDeployedObjects } from "./deployedObjects.ts";
 import {
@@ -93,6 +92,12 @@ export interface RolloutRecord extends RolloutState {
  * `appliedShape`.
  */
 type LegacyRolloutRecord = Omit<RolloutRecord, "format" | "begun"> & { readonly begun: readonly (readonly string[])[] };
+
+/** The part of a change that waits for a maintenance window that the state stores (see `HeldChange` in stacks/plan/types.ts). */
+export interface RecordedHeldChange {
+  readonly change: string;
+  readonly losses: readonly string[];
+}
 
 /**
  * The record of a finished deployment. Up to format 1 the Stash contained only a digest, and the stack's outputs

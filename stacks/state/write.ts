@@ -13,7 +13,7 @@ import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { type ResourceScope, ROOT_RESOURCE_SCOPE } from "../../components/shared/scope.ts";
 import { formatRestarts } from "../plan/text.ts";
-import type { PlatformPlan, RecordedHeldChange } from "../plan/types.ts";
+import type { PlatformPlan } from "../plan/types.ts";
 import {
   flattenAppliedSettings,
   formatAppliedSettings,
@@ -29,6 +29,7 @@ import {
   type PodTemplateDigests,
   type PreviousUpdate,
   REUSED_VALUES_STASH_NAME,
+  type RecordedHeldChange,
   ROLLOUT_STASH_NAME,
   type RolloutProgress,
   type RolloutRecord,
