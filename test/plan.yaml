@@ -247,6 +247,7 @@ endurance/clientCertificates:
 endurance/closedWindow:
   class: rotation
   folders: [components/maintenance, components/rollout/job/restart/window.ts, stacks/maintenance]
+  last: {passed: 1, seconds: 202, date: 2027-01-03, commit: 8cfe832b}
 endurance/commandLine:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]
@@ -282,7 +283,7 @@ endurance/dayOne:
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]
-  last: {passed: 12, seconds: 268, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 13, seconds: 478, date: 2027-01-03, commit: 8cfe832b}
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -437,7 +438,7 @@ endurance/oneBroker:
 endurance/operatorCalls:
   class: rotation
   folders: [cli/gitops, deploy/gitops, deploy/engine/killed]
-  last: {passed: 3, seconds: 375, date: 2027-01-01, commit: "55cb8f57"}
+  last: {passed: 3, seconds: 571, date: 2027-01-03, commit: 8cfe832b}
 endurance/passwords:
   class: rotation
   folders: [components/users]
