@@ -39,15 +39,18 @@ export async function runImport(input: ImportInput): Promise<void> {
   const source = await readSource(input);
   const { text, notes, changes, errors } = generateImportedStackFile(source);
   writeFileSync(file, text);
+  const { preparations = [] } = source;
   const counts = { brokers: source.brokers, topics: source.topics.length, users: source.users.length };
   const lines = [
     `Wrote ${file} with ${pluralize(counts.brokers, "broker")}, ${pluralize(counts.topics, "topic")} and ${pluralize(counts.users, "user")}.`,
     ...notes.map((note) => `  not imported: ${note}`),
     ...changes.map((change) => `  differs from the source: ${change}`),
+    ...preparations.map((preparation) => `  before you migrate: ${preparation}`),
     ...errors.map((error) => `  to fix: ${error}`),
     `\nTo validate the file, run: ${commandLine(`check ${stack}`)}`,
   ];
-  printResult({ file, ...counts, notImported: notes, differences: changes, errors }, lines.join("\n"), input);
+  const result = { file, ...counts, notImported: notes, differences: changes, preparations, errors };
+  printResult(result, lines.join("\n"), input);
   if (errors.length > 0) process.exitCode = input.problemsExitCode ?? EXIT_CODES.refused;
 }
 

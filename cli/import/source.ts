@@ -75,4 +75,6 @@ export interface SourceCluster {
   readonly changes?: readonly string[];
   /** One line for each decision that the user must make before deploying. Defaults to none. */
   readonly problems?: readonly string[];
+  /** One line for each change that the source needs before a migration. Defaults to none. */
+  readonly preparations?: readonly string[];
 }

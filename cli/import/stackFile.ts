@@ -101,6 +101,7 @@ export function generateImportedStackFile(
   const comments = [
     `Imported from ${source.from}.`,
     ...problems.map((problem) => `To fix: ${problem}.`),
+    ...(source.preparations ?? []).map((preparation) => `Before you migrate: ${preparation}.`),
     ...notes.map((note) => `Not imported: ${note}.`),
     ...changes.map((change) => `Differs from the source: ${change}.`),
   ];

@@ -16,6 +16,7 @@ import { convertStrimziNodes } from "./nodes.ts";
 import { readStrimziResources, type StrimziResource } from "./resources.ts";
 import { describeSkippedStrimziFields } from "./skipped.ts";
 import { convertStrimziTemplates, findServiceTemplates } from "./templates.ts";
+import { describeUserOperatorPreparation } from "./userOperator.ts";
 import { convertStrimziUsers } from "./users.ts";
 
 const VERSION = defaultKafkaVersion("kraft");
@@ -131,6 +132,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
       ...describeUnmanagedTopics(topics),
     ],
     problems: [...overlays, ...nodes.problems],
+    preparations: describeUserOperatorPreparation(clusterSpec, users.length > 0),
   };
 }
 

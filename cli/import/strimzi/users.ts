@@ -67,7 +67,9 @@ export function convertStrimziUsers(
         ? [`the passwords that Strimzi has generated: ${SKIP_REASONS.passwords}`]
         : []),
       ...(superUsers.length > 0
-        ? [`super users ${superUsers.join(", ")}: in the stack they have only the roles and acls in users.items`]
+        ? [
+            `super users ${superUsers.join(", ")}: in the stack they have only the roles and acls in users.items; remove a user that only administers the old cluster`,
+          ]
         : []),
       ...(isOpen ? [describeMissingAuthorizer(usersWithoutAcls)] : []),
       ...(authorization.isPresent && usersWithoutAcls.length > 0

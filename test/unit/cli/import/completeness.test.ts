@@ -229,6 +229,13 @@ describe("import: the options", () => {
     );
   });
 
+  it("print what to change in Strimzi before a migration, which is no error", async () => {
+    writeFileSync(join(folder, "c.yaml"), cluster());
+    const { status, stdout } = await run("--strimzi c.yaml");
+    assert.match(stdout, /^ {2}before you migrate: set STRIMZI_IGNORED_USERS_PATTERN /m);
+    assert.equal(status, 0);
+  });
+
   for (const [extra, message] of [
     ["--cluster lab --cluster events", /--cluster.*once/],
     ["--client-config a.properties", /--client-config needs --brokers/],

@@ -1,7 +1,7 @@
 /** Imports the passwords and quotas of users, and the other forms of numbers that Strimzi accepts. */
 import assert from "node:assert/strict";
 import { clusterWithPools, fromBitnami, fromStrimzi } from "./sources.ts";
-import { cluster, specs, type Tree } from "./strimziFixtures.ts";
+import { cluster, type Specs, specs, type Tree } from "./strimziFixtures.ts";
 
 const withUser = (fields: Tree) => fromStrimzi(cluster({ KafkaUser: { ...specs().KafkaUser, ...fields } }));
 
@@ -17,6 +17,38 @@ describe("import: passwords", () => {
   it("that the source generates are reported with the way to keep them", () => {
     for (const { report } of [withUser({}), fromBitnami("null")])
       assert.match(report, /use passwordFrom \(docs\/migrate.md#keep-the-passwords\)/);
+  });
+});
+
+describe("import: Strimzi's User Operator", () => {
+  const VARIABLE = "STRIMZI_IGNORED_USERS_PATTERN";
+  const preparation = (Kafka: Specs["Kafka"]): string | undefined =>
+    /^# Before you migrate: (.*)$/m.exec(fromStrimzi(cluster({ Kafka })).text)?.[1];
+  const withPattern = (value?: string): Specs["Kafka"] => {
+    const env = [{ name: "OTHER", value: ".*" }, ...(value === undefined ? [] : [{ name: VARIABLE, value }])];
+    return { ...specs().Kafka, entityOperator: { userOperator: {}, template: { userOperatorContainer: { env } } } };
+  };
+
+  it("must ignore the ACLs of a switchover, which is set in the Kafka resource or in a standalone operator", () => {
+    const start = String.raw`set ${VARIABLE} to '^\*$' in`;
+    assert.equal(
+      preparation(withPattern())?.split(",")[0],
+      `${start} spec.entityOperator.template.userOperatorContainer.env of the Kafka resource`,
+    );
+    assert.equal(preparation(specs().Kafka)?.split(",")[0], `${start} the User Operator's Deployment`);
+  });
+
+  it("keeps ignoring the users that it ignores now, and the suggested value is accepted", () => {
+    const [, suggested] = /to '(.*)' in/.exec(preparation(withPattern("^legacy-(a|b)$")) ?? "") ?? [];
+    assert.equal(suggested, String.raw`^legacy-(a|b)$|^\*$`);
+    assert.equal(preparation(withPattern(suggested)), undefined);
+    assert.match(preparation(withPattern("(")) ?? "", /^set /);
+  });
+
+  it("needs no change if it ignores them already, or if the cluster has no authorizer", () => {
+    assert.equal(preparation(withPattern(String.raw`^\*|ANONYMOUS$`)), undefined);
+    const { kafka, ...others } = withPattern();
+    assert.equal(preparation({ ...others, kafka: { ...kafka, authorization: undefined } }), undefined);
   });
 });
 
