@@ -29,8 +29,8 @@ export const ZOOKEEPER_ENV: Readonly<Record<string, string>> = {
 
 /**
  * Returns the POSIX sh init script. It copies the configuration, because a mounted ConfigMap changes under a running
- * pod, and writes the member's id. It rejects another member's data without changing it. A new member of a running
- * ensemble waits until the first pod is the leader.
+ * pod, and writes the member's id. It rejects the data of another member or installation without changing it. A new
+ * member of a running ensemble waits until the first pod is the leader.
  */
 export function zookeeperInitScript(logVolume: boolean, paths = ZOOKEEPER_PATHS): string {
   const { data, log } = zookeeperDataDirectories(logVolume, paths);
@@ -41,6 +41,7 @@ export function zookeeperInitScript(logVolume: boolean, paths = ZOOKEEPER_PATHS)
     DATA: paths.data,
     SNAPSHOTS: data,
     LOG: log,
+    VOLUMES: (logVolume ? [paths.data, paths.log] : [paths.data]).map((path) => `'${path}'`).join(" "),
     VOTED: `${paths.config}/${NODE_CONFIG_FILES.voted}`,
     SERVER_FILE: ZOOKEEPER_FILES.config,
     JVM_FILE: ZOOKEEPER_FILES.jvm,

@@ -16,13 +16,18 @@ export interface StorageClassFacts {
   readonly allowedZones?: readonly string[];
 }
 
+export interface ClaimFacts {
+  readonly name: string;
+  readonly className: string | null;
+  readonly isPending: boolean;
+  readonly labels?: Readonly<Record<string, string>> | undefined;
+}
+
 export interface StorageFacts {
   /** The classes, with the newest first. Kubernetes uses the newest class if several are marked as the default. */
   readonly classes: readonly StorageClassFacts[];
   /** The claims in the platform's namespace. */
-  readonly claims?:
-    | readonly { readonly name: string; readonly className: string | null; readonly isPending: boolean }[]
-    | undefined;
+  readonly claims?: readonly ClaimFacts[] | undefined;
   /** The class of each PersistentVolume that is neither bound nor reserved. */
   readonly freeVolumes?: readonly (string | null)[] | undefined;
   /** The claims for which a PersistentVolume is reserved. Kubernetes binds such a volume whatever its class. */

@@ -12,6 +12,7 @@ import type { PreviousUpdate } from "../state/read.ts";
 import type { ClusterFactsLookup } from "./facts.ts";
 import { listClusterNeeds } from "./needs.ts";
 import { admissionProblems } from "./rules/admission.ts";
+import { claimOwnerProblems } from "./rules/claimOwners.ts";
 import { claimProblems } from "./rules/claims.ts";
 import { customResourceProblems } from "./rules/customResources.ts";
 import { hostSpreadProblems } from "./rules/hostSpread.ts";
@@ -34,6 +35,7 @@ const RULES = [
   storageProblems,
   storageZoneProblems,
   claimProblems,
+  claimOwnerProblems,
   localPortProblems,
   routeProblems,
   nodeProblems,

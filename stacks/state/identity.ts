@@ -95,11 +95,15 @@ export async function findClusterIdentity(
   const requestedQuorum = settings.coordination.quorum;
   if (drawn !== undefined && requestedQuorum !== null && requestedQuorum !== "prepared" && requestedQuorum !== quorum)
     throw new SettingsError([quorumMismatchError(requestedQuorum, quorum)]);
-  const volumePlan = describeVolumeReuse(settings, claims, knownValues[CLUSTER_ID_KEY], drawn !== undefined);
   const warnings =
     knownValues[CLUSTER_ID_KEY] === undefined
       ? [unknownClusterWarning(claims)]
       : [...missingVoterWarnings(settings, claims), ...findUnusedPoolVolumes(settings, existing.claims)];
+  const volumePlan = describeVolumeReuse(settings, claims, {
+    id: knownValues[CLUSTER_ID_KEY],
+    idInSecret: drawn?.[CLUSTER_ID_KEY],
+    isComplete: warnings.length === 0,
+  });
   return { ...fromState, former: knownValues, volumePlan, claims, quorum, warnings };
 }
 
@@ -215,18 +219,31 @@ function nodeClaims(settings: Settings, { claims }: ExistingVolumes): string[] {
   return claims.filter((claim) => sets.some((set) => new RegExp(`^[a-z]+-${set}-\\d+$`).test(claim))).sort();
 }
 
+interface VolumeEvidence {
+  /** The cluster id that the nodes will use, unless a new id is generated. */
+  readonly id: string | undefined;
+  readonly idInSecret: string | undefined;
+  /** Whether the claims include those of most voters, and leave no broker's records unused. */
+  readonly isComplete: boolean;
+}
+
+/** Only the identity Secret shows that the volumes are of this cluster, so the plan promises no records without it. */
 function describeVolumeReuse(
   { names }: Settings,
   claims: readonly string[],
-  id: string | undefined,
-  hasIdentitySecret: boolean,
+  { id, idInSecret, isComplete }: VolumeEvidence,
 ): string[] {
   const used = `existing claims: ${claims.join(", ")}`;
   if (id === undefined) return [used, "their cluster id is unknown, and nodes reject the volumes of another cluster"];
-  const source = hasIdentitySecret
-    ? `and passwords from Secret ${identitySecretName(names.brokers)}`
-    : `from ${CLUSTER_ID_PATH}`;
-  return [`${used}; they are reused with all their records`, `cluster id ${id}, ${source}`];
+  if (id !== idInSecret)
+    return [
+      `${used}; nodes reject them if they contain the data of another cluster or installation`,
+      `cluster id ${id}, from ${CLUSTER_ID_PATH}`,
+    ];
+  return [
+    `${used}; they are reused${isComplete ? " with all their records" : ", but records may be missing, as the warnings explain"}`,
+    `cluster id ${id}, and passwords from Secret ${identitySecretName(names.brokers)}`,
+  ];
 }
 
 /**

@@ -83,8 +83,8 @@ export const CLUSTER_ID_CHECK_SCRIPT = renderShellTemplate("clusterId", {}, {}, 
 /**
  * Returns the init script. It writes the pod's server.properties, prepares the storage and then runs the command in its
  * arguments. On KRaft it formats empty storage, and on ZooKeeper it registers this cluster's claim there. It rejects,
- * without changing it, storage that belongs to another cluster or node, storage that has data but no identity, and an
- * empty volume of a previous voter. If the volume is full, it waits for free space.
+ * without changing it, storage that belongs to another installation, cluster or node, storage that has data but no
+ * identity, and an empty volume of a previous voter. If the volume is full, it waits for free space.
  */
 export const kafkaInitScript = memoizeByValue((input: InitScriptInput): string => {
   const { node = "kraft", zookeeper, zones, initialScramUsers, firstVoters } = input;

@@ -26,9 +26,10 @@ for file in __SERVER_FILE__ __JVM_FILE__ __LOGGING_FILE__; do
   [ -e "__RENDERED__/$file" ] || { cp "__CONFIG__/$file" "__RENDERED__/$file.new" &&
     mv "__RENDERED__/$file.new" "__RENDERED__/$file"; } || refuse "cannot write to __RENDERED__: expected a writable volume there"
 done
-mkdir -p '__SNAPSHOTS__' '__LOG__' || refuse "cannot write to __DATA__: check the volume and the pod's fsGroup"
 
 myid='__SNAPSHOTS__/myid'
+. ./otherInstallation.sh
+mkdir -p '__SNAPSHOTS__' '__LOG__' || refuse "cannot write to __DATA__: check the volume and the pod's fsGroup"
 if [ -s "$myid" ]; then
   found=$(cat "$myid")
   [ "$found" = "$id" ] || refuse "$myid is '$found', expected '$id': the volume belongs to another member. Nothing was changed"

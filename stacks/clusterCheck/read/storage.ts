@@ -29,6 +29,7 @@ export async function readStorage(
     name: metadata?.name ?? "",
     className: spec?.storageClassName || null,
     isPending: status?.phase === "Pending" && !spec?.volumeName,
+    labels: metadata?.labels,
   }));
   // A large cluster has thousands of volumes, so list them only if they can make a difference.
   const admitted = (await pendingAdmission)?.dryRuns.flatMap(({ admittedClass }) => admittedClass ?? []) ?? [];

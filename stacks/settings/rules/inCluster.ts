@@ -121,6 +121,13 @@ export const CLUSTER_RULES = [
       "The namespace's ResourceQuotas must have room for all new and expanded PersistentVolumeClaims together. Otherwise some pods cannot be created, or some volumes cannot grow.",
   },
   {
+    id: "volumes-of-others",
+    severity: "error",
+    overridable: true,
+    summary:
+      "A new pod must not mount a PersistentVolumeClaim of Strimzi or of Bitnami's chart, because a stack cannot take over their data.",
+  },
+  {
     id: "storage-class-zones",
     severity: "error",
     overridable: true,

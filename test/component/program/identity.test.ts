@@ -111,7 +111,8 @@ describe("a stack's generated identity (cluster id and passwords)", function () 
     const { outputs } = await run({ look: () => Promise.resolve(before), preview: true });
     assert.deepEqual(outputs["volumePlan"], again.outputs["volumePlan"]);
     assert.deepEqual(outputs["volumePlan"], [
-      "existing claims: data-kafka-0; they are reused with all their records",
+      // The ZooKeeper member has no claim.
+      "existing claims: data-kafka-0; they are reused, but records may be missing, as the warnings explain",
       `cluster id ${ID}, and passwords from Secret kafka-identity`,
     ]);
   });

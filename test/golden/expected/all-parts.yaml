@@ -1849,7 +1849,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[8380 characters, sha256 0d6eda5fbb4c2b32]"
+        init.sh: "[9323 characters, sha256 038cab4bf23e8691]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -3809,7 +3809,7 @@ resources:
           # Login: by the certificate of the node.
           ssl.keystore.type=PEM
           ssl.keystore.location=/run/secrets/kafka-platform/certificates/tls-combined.pem
-        init.sh: "[8749 characters, sha256 706413f74a67507a]"
+        init.sh: "[9692 characters, sha256 c6f88fd0ee6cf579]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -4011,7 +4011,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        revision: db685f0a
+        revision: ef361493
   kafka:index:KafkaDeploymentMarker::deployment:
     dependsOn:
       - namespace

@@ -1631,7 +1631,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[8380 characters, sha256 0d6eda5fbb4c2b32]"
+        init.sh: "[9323 characters, sha256 038cab4bf23e8691]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -1830,7 +1830,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[8312 characters, sha256 6d5cd494b1dde5c1]"
+        init.sh: "[9255 characters, sha256 bd562d83bdfb8895]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -1988,7 +1988,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[8403 characters, sha256 f94863d27622f8e1]"
+        init.sh: "[9346 characters, sha256 a7983e904bd3d5b3]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -3443,7 +3443,7 @@ resources:
           # Login: by the certificate of the node.
           ssl.keystore.type=PEM
           ssl.keystore.location=/run/secrets/kafka-platform/certificates/tls-combined.pem
-        init.sh: "[8749 characters, sha256 706413f74a67507a]"
+        init.sh: "[9692 characters, sha256 c6f88fd0ee6cf579]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info

@@ -964,7 +964,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[11574 characters, sha256 395ae3b457b50315]"
+        init.sh: "[12517 characters, sha256 d30b35766061c5e4]"
         log4j.properties: |
           log4j.rootLogger=INFO, console, file
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -5731,78 +5731,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: llm-analytics-hub
       data:
-        init.sh: |
-          #!/bin/sh
-          # Prepares a member of the ensemble: its configuration and its id.
-          set -eu
-
-          refuse() {
-            echo "refused: $1" >&2
-            echo "refused: $1" > "${TERMINATION_LOG:-/dev/termination-log}" 2>/dev/null || true
-            exit 1
-          }
-
-
-          # join: comes back when a member that was never here before may start.
-          join() {
-            list=$config
-            wanted=$(grep -c '^server\.' "$list" || true)
-            while :; do
-              leader=''
-              for host in $(sed -n 's/^server\.[0-9]*=\([^:]*\):.*/\1/p' "$list"); do
-                answer=$(timeout 5 bash -c 'exec 3<>"/dev/tcp/$0/2181" && echo mntr >&3 && cat <&3' "$host" 2>/dev/null || true)
-                # The state alone: every member has metrics with "leader" in their names, further down.
-                case "$answer" in *zk_server_state?leader*) leader=$host; break ;; esac
-              done
-              if [ -z "$leader" ]; then
-                # A first start, or one that was let begin without data. Read anew: that may be said while it waits.
-                grep -q "^${pod%-*}-[0-9]" "$voted" 2>/dev/null && ! grep -qx "$pod may-be-empty" "$voted" || return 0
-                # Two of three members that begin empty would elect a leader without data.
-                echo "waits for a leader to copy from: the volume is empty, and the ensemble has voted before. If all others have lost their \
-          data too, let it begin without by coordination.emptyVoters: [$pod]"
-                sleep 10
-                continue
-              fi
-              [ "$(printf '%s\n' "$answer" | sed -n 's/^zk_quorum_size[^0-9]*\([0-9]*\).*/\1/p')" != "$wanted" ] || return 0
-              [ "${leader%%.*}" != "${pod%-*}-0" ] || return 0
-              echo "waits until ${pod%-*}-0 leads: delete pod ${leader%%.*}, which leads now, while all members are Ready"
-              sleep 10
-            done
-          }
-
-          pod=${HOSTNAME:-}
-          ordinal=${pod##*-}
-          case "$ordinal" in
-            "$pod" | '' | *[!0-9]* | 0?*) refuse "pod name '$pod' has no ordinal: expected it to end in a number, as zookeeper-0 does" ;;
-          esac
-          id=$((100 - ordinal))
-          voted='/etc/kafka-platform/voted'
-
-          config='/etc/kafka-platform/zoo.cfg'
-          for file in zoo.cfg java.env logback.xml; do
-            # It runs again in the same pod where the pod's node was started anew.
-            [ -e "/run/kafka-platform/$file" ] || { cp "/etc/kafka-platform/$file" "/run/kafka-platform/$file.new" &&
-              mv "/run/kafka-platform/$file.new" "/run/kafka-platform/$file"; } || refuse "cannot write to /run/kafka-platform: expected a writable volume there"
-          done
-          mkdir -p '/data/zookeeper' '/datalog/zookeeper' || refuse "cannot write to /data: check the volume and the pod's fsGroup"
-
-          myid='/data/zookeeper/myid'
-          if [ -s "$myid" ]; then
-            found=$(cat "$myid")
-            [ "$found" = "$id" ] || refuse "$myid is '$found', expected '$id': the volume belongs to another member. Nothing was changed"
-          elif [ -d '/data/zookeeper/version-2' ]; then
-            refuse "/data/zookeeper has data but no myid: the volume lost its identity. Nothing was changed. \
-          Restore the file, or empty the volume of this one member so that it copies its data from the others"
-          else
-            join
-            # On disk before it has its name: a node that fails now would leave an empty file.
-            echo "$id" > "$myid.new" && sync "$myid.new" && mv "$myid.new" "$myid" || refuse "cannot write to /data"
-          fi
-          # What a full disk leaves of a new log: ZooKeeper would not start beside it, even with room again (ZOOKEEPER-1621).
-          for file in '/datalog/zookeeper'/version-2/log.*; do
-            [ -s "$file" ] || rm -f "$file"
-          done
-          echo "member $id: ready to start"
+        init.sh: "[4013 characters, sha256 59ff4e1bc03ad1fc]"
         java.env: |
           ZK_SERVER_HEAP=3072
           SERVER_JVMFLAGS="-Xms3g -Xmx3g -XX:+UseG1GC -XX:MaxGCPauseMillis=50 -XX:+ExplicitGCInvokesConcurrent -XX:+ExitOnOutOfMemoryError -Djava.awt.headless=true -Djava.io.tmpdir=/tmp -Dsun.net.inetaddr.ttl=1"

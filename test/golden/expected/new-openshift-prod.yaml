@@ -880,7 +880,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[8221 characters, sha256 f301f35cbed323fd]"
+        init.sh: "[9164 characters, sha256 e2f4a7c0c9ff4776]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -2767,7 +2767,7 @@ resources:
           # Login: by the certificate of the node.
           ssl.keystore.type=PEM
           ssl.keystore.location=/run/secrets/kafka-platform/certificates/tls-combined.pem
-        init.sh: "[8749 characters, sha256 706413f74a67507a]"
+        init.sh: "[9692 characters, sha256 c6f88fd0ee6cf579]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -2968,7 +2968,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        revision: e536616c
+        revision: 49a6aa6e
   kafka:index:KafkaDeploymentMarker::deployment:
     dependsOn:
       - namespace

@@ -876,7 +876,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[11167 characters, sha256 53d29ca355b0e59a]"
+        init.sh: "[12110 characters, sha256 6641f71fefb7b8ef]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -7269,9 +7269,22 @@ resources:
             [ -e "/run/kafka-platform/$file" ] || { cp "/etc/kafka-platform/$file" "/run/kafka-platform/$file.new" &&
               mv "/run/kafka-platform/$file.new" "/run/kafka-platform/$file"; } || refuse "cannot write to /run/kafka-platform: expected a writable volume there"
           done
-          mkdir -p '/data/zookeeper' '/data/zookeeper' || refuse "cannot write to /data: check the volume and the pod's fsGroup"
 
           myid='/data/zookeeper/myid'
+
+          if [ ! -s "$myid" ]; then
+            for volume in '/data'; do
+              for sign in myid version-2 meta.properties; do
+                for path in "$volume/$sign" "$volume"/*/"$sign" "$volume"/*/*/"$sign"; do
+                  case "$path" in '/data/zookeeper'/"$sign" | '/data/zookeeper'/"$sign" | "$volume"/lost+found/*) continue ;; esac
+                  [ ! -e "$path" ] || refuse "found $path, which belongs to another installation: expected an empty volume or this stack's \
+          storage. Nothing was changed. Give the stack other volumes, or delete the claims of $pod and then the pod if you no longer need that \
+          data. See docs/runbooks/uninstall.md#volumes-of-another-installation"
+                done
+              done
+            done
+          fi
+          mkdir -p '/data/zookeeper' '/data/zookeeper' || refuse "cannot write to /data: check the volume and the pod's fsGroup"
           if [ -s "$myid" ]; then
             found=$(cat "$myid")
             [ "$found" = "$id" ] || refuse "$myid is '$found', expected '$id': the volume belongs to another member. Nothing was changed"

@@ -836,7 +836,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[8221 characters, sha256 f301f35cbed323fd]"
+        init.sh: "[9164 characters, sha256 e2f4a7c0c9ff4776]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info

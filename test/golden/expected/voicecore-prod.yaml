@@ -830,7 +830,7 @@ resources:
           # Where: this node, at the listener that the platform itself uses.
           bootstrap.servers=localhost:9092
           security.protocol=PLAINTEXT
-        init.sh: "[9708 characters, sha256 9a2cee66ba3432a2]"
+        init.sh: "[10651 characters, sha256 acb88d788733aeb5]"
         log4j.properties: |
           log4j.rootLogger=INFO, console
           log4j.appender.console=org.apache.log4j.ConsoleAppender
@@ -4970,9 +4970,22 @@ resources:
             [ -e "/run/kafka-platform/$file" ] || { cp "/etc/kafka-platform/$file" "/run/kafka-platform/$file.new" &&
               mv "/run/kafka-platform/$file.new" "/run/kafka-platform/$file"; } || refuse "cannot write to /run/kafka-platform: expected a writable volume there"
           done
-          mkdir -p '/data/zookeeper' '/data/zookeeper' || refuse "cannot write to /data: check the volume and the pod's fsGroup"
 
           myid='/data/zookeeper/myid'
+
+          if [ ! -s "$myid" ]; then
+            for volume in '/data'; do
+              for sign in myid version-2 meta.properties; do
+                for path in "$volume/$sign" "$volume"/*/"$sign" "$volume"/*/*/"$sign"; do
+                  case "$path" in '/data/zookeeper'/"$sign" | '/data/zookeeper'/"$sign" | "$volume"/lost+found/*) continue ;; esac
+                  [ ! -e "$path" ] || refuse "found $path, which belongs to another installation: expected an empty volume or this stack's \
+          storage. Nothing was changed. Give the stack other volumes, or delete the claims of $pod and then the pod if you no longer need that \
+          data. See docs/runbooks/uninstall.md#volumes-of-another-installation"
+                done
+              done
+            done
+          fi
+          mkdir -p '/data/zookeeper' '/data/zookeeper' || refuse "cannot write to /data: check the volume and the pod's fsGroup"
           if [ -s "$myid" ]; then
             found=$(cat "$myid")
             [ "$found" = "$id" ] || refuse "$myid is '$found', expected '$id': the volume belongs to another member. Nothing was changed"

@@ -109,6 +109,25 @@ claim_cluster() {
     "create $chroot/cluster/id {\"version\":\"1\",\"id\":\"$CLUSTER_ID\"}" "get $chroot/cluster/id")"
 }
 
+# refuse_if_exists <path>...: each path is a sign of another installation's data.
+refuse_if_exists() {
+  for path in "$@"; do
+    case "$path" in '/var/lib/kafka/data'/lost+found/*) continue ;; esac
+    [ ! -e "$path" ] || refuse "found $path, which belongs to another installation: expected an empty volume or this stack's \
+storage. Nothing was changed. Give the stack other volumes, or delete the claim data-$pod and then the pod if you no longer need that \
+data. See docs/runbooks/uninstall.md#volumes-of-another-installation"
+  done
+}
+
+if [ ! -f '/var/lib/kafka/data/kafka-metadata/meta.properties' ]; then
+  refuse_if_exists '/var/lib/kafka/data/kafka-log0/__cluster_metadata-0'
+  if [ ! -f '/var/lib/kafka/data/kafka-log0/meta.properties' ]; then
+    for sign in meta.properties myid version-2; do
+      refuse_if_exists '/var/lib/kafka/data'/"$sign" '/var/lib/kafka/data'/*/"$sign" '/var/lib/kafka/data'/*/*/"$sign"
+    done
+  fi
+fi
+
 # Kafka that starts on a full disk deletes records that were acknowledged, and Kubernetes starts it again just where it ended: so it
 # waits for room, and keeps a reserve of it.
 reserve='/var/lib/kafka/data/.reserve'

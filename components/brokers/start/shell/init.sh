@@ -21,6 +21,8 @@ storage_tool='__STORAGE_TOOL__'
 . ./formerPasswords.sh
 . ./limits.sh
 . ./zookeeper.sh
+## This comes first, because a full volume of another installation needs no more room.
+. ./otherInstallation.sh
 . ./room.sh
 ## Storage: a broker's on ZooKeeper is claimed there for this cluster, a KRaft node's is formatted.
 . ./claim.sh

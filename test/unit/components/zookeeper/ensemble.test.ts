@@ -145,6 +145,23 @@ describeOnLinux("a ZooKeeper member's init script", () => {
     assert.match(readFileSync(join(root, "why"), "utf8"), /lost its identity/);
   });
 
+  for (const sign of ["data/data/version-2", "data/myid", "log/version-2", "data/kafka-log1/meta.properties"])
+    it(`refuses another installation's ${sign}, and writes nothing`, () => {
+      mkdirSync(join(root, sign), { recursive: true });
+      const { status, stderr } = run();
+      assert.ok(stderr.includes(`found ${join(root, sign)}, which belongs to another installation`), stderr);
+      const created = ["data/zookeeper", "log/zookeeper"].filter((folder) => existsSync(join(root, folder)));
+      assert.deepEqual([status, created], [1, []]);
+    });
+
+  it("starts beside lost+found and its own transaction log, and beside other data once it has its own", () => {
+    for (const folder of ["data/lost+found/version-2", "log/zookeeper/version-2"])
+      mkdirSync(join(root, folder), { recursive: true });
+    assert.equal(run().status, 0);
+    mkdirSync(join(root, "data/data/version-2"), { recursive: true });
+    assert.equal(run().status, 0);
+  });
+
   it("removes only the empty transaction log that a full disk leaves behind", () => {
     assert.equal(run().status, 0);
     const logs = join(root, "log/zookeeper/version-2");

@@ -11,6 +11,20 @@ describe("the volumes of a destroyed stack", () => {
     assert.deepEqual([identity.claims, identity.isGone], [["data-kafka-a-0", "logs-kafka-a-0"], undefined]);
   });
 
+  it("are promised to keep their records only if the identity Secret has their id and most voters have one", async () => {
+    const id = "q-EqHVvndwpJODR2YTw5rQ";
+    const settings = uncheckedSettings({ coordination: { clusterId: id }, controllers: { mode: "dedicated" } });
+    const all = [0, 1, 2].flatMap((ordinal) => [`data-kafka-${ordinal}`, `data-kafka-controller-${ordinal}`]);
+    const plan = async (claims: string[], idInSecret?: string): Promise<string> => {
+      const drawn = idInSecret === undefined ? undefined : { "cluster-id": idInSecret };
+      return (await findClusterIdentity({}, settings, () => Promise.resolve({ claims, drawn }))).volumePlan.join("\n");
+    };
+    assert.match(await plan(all, id), /reused with all their records/);
+    assert.match(await plan(["data-kafka-0"], id), /reused, but records may be missing/);
+    for (const text of [await plan(all), await plan(all, "other")])
+      assert.match(text, /-2; nodes reject them if .* installation\ncluster id \S+, from coordination\.clusterId$/);
+  });
+
   it("cause a warning if a renamed pool would leave them unused and start with empty volumes", async () => {
     const warnings = async (...pods: string[]): Promise<string[]> => {
       const claims = ["controller-0", "controller-1", "controller-2", ...pods].map((pod) => `data-kafka-${pod}`);

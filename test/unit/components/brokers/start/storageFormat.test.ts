@@ -1,7 +1,7 @@
 /** Tests that a node formats its storage only once, and which storage it rejects. */
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { kafkaInitScript } from "../../../../../components/brokers/start/startScripts.ts";
 import type { QuorumVoter } from "../../../../../kafka/quorum.ts";
 import { describeOnLinux } from "../../../../support/linuxOnly.ts";
@@ -90,6 +90,55 @@ exec ./storage.sh "$@"
     refused(run(), /has data but no meta\.properties/);
     rmSync(at("data/kafka-log0"), { recursive: true });
     refused(run(), /only part of a node's storage/);
+  });
+
+  describe("on a volume with other files", () => {
+    /** Each file has the node's own ids, as it has if somebody sets `coordination.clusterId` to adopt the volume. */
+    const put = (...files: string[]): void => {
+      for (const file of files) {
+        mkdirSync(dirname(at("data", file)), { recursive: true });
+        writeFileSync(at("data", file), `version=1\ncluster.id=${CLUSTER}\nnode.id=2\n`);
+      }
+    };
+    const listVolume = (): string[] => readdirSync(at("data"), { recursive: true, encoding: "utf8" }).sort();
+    const LAYOUTS: Readonly<Record<string, readonly [sign: string, ...others: string[]]>> = {
+      "Bitnami's chart": ["data/meta.properties", "data/orders-0/00000000000000000000.log"],
+      Strimzi: ["kafka-log2/meta.properties"],
+      "Strimzi's node 0": ["kafka-log0/__cluster_metadata-0", "kafka-log0/meta.properties"],
+      "Confluent's operator": ["logs/meta.properties"],
+      "a broker that uses the top of its volume": ["meta.properties"],
+      "a broker that uses a nested folder": ["kafka/data/meta.properties"],
+      ZooKeeper: ["data/myid"],
+    };
+
+    for (const [installation, files] of Object.entries(LAYOUTS))
+      it(`refuses the data of ${installation}, and writes nothing`, () => {
+        put(...files);
+        const before = listVolume();
+        const result = run();
+        refused(result, /another installation.*Nothing was changed.*delete the claim data-kafka-2 /);
+        assert.ok(result.why.includes(`found ${at("data", files[0])},`), result.why);
+        assert.deepEqual([result.calls, listVolume()], [[], before]);
+      });
+
+    it("formats beside lost+found, a storage system's snapshots and unrelated files", () => {
+      put("lost+found/#12/meta.properties", ".snapshot/kafka-log0/meta.properties", "notes/readme.txt");
+      const { status, stderr, calls } = run();
+      assert.deepEqual([status, calls.length], [0, 1], stderr);
+    });
+
+    it("keeps starting if an earlier release has formatted beside another installation's data", () => {
+      put("data/meta.properties", "kafka-log0/meta.properties", "kafka-metadata/meta.properties");
+      const { status, stderr, calls } = run();
+      assert.deepEqual([status, calls], [0, []], stderr);
+    });
+
+    for (const directory of ["kafka-log0", "kafka-metadata"])
+      it(`finishes a format that was interrupted after ${directory}`, () => {
+        put(".formatting", `${directory}/meta.properties`);
+        const { status, stderr, calls } = run();
+        assert.deepEqual([status, calls.length], [0, 1], stderr);
+      });
   });
 
   it("refuses an empty volume only if the node has voted before", () => {

@@ -96,6 +96,19 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     assert.match(run().stderr, /lost its identity/);
   });
 
+  it("refuses another installation's volume before it writes to the volume or to ZooKeeper", () => {
+    mkdirSync(at("data/data"));
+    writeFileSync(at("data/data/meta.properties"), "version=0\nbroker.id=2\n");
+    const { status, stderr } = run();
+    assert.match(stderr, /data\/data\/meta\.properties, which belongs to another installation/);
+    assert.deepEqual(
+      [status, existsSync(at("data/kafka-log0")), inZooKeeper("nodes_cluster_id")],
+      [1, false, undefined],
+    );
+    hasData();
+    assert.equal(run().status, 0, "a broker that already has its own storage there");
+  });
+
   it("does not need ZooKeeper if the volume already has the right cluster id and node id", () => {
     hasData();
     writeFileSync(at("away"), "");
