@@ -1,7 +1,7 @@
 /**
  * Tests failover by name with the commands of docs/failover-by-name.md. Each of the two stacks is behind a gateway, and
  * external applications follow one DNS record. The records are ExternalName Services, which the cluster's DNS serves to
- * both pods and applications.
+ * both pods and applications. Both stacks are unattended, have the repair, and are outside their maintenance windows.
  */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -13,6 +13,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { V1Secret, V1Service } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
+import { PAUSE_CONFIG_MAP_NAME } from "../../components/repair/names.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
@@ -22,6 +23,7 @@ import { readTopic } from "../support/clients/topicReader.ts";
 import { passthroughListener, type RunningGateway, startGateway } from "../support/cluster/gateway.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { GUARDED_SETTINGS } from "../support/maintenance/guarded.ts";
 
 type Site = "main" | "standby";
 const TOPIC = "orders";
@@ -53,6 +55,7 @@ const SHOP = {
 } satisfies NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
 
 const common = (site: Site): SettingsInput => ({
+  ...GUARDED_SETTINGS,
   preset: "none",
   controllers: { mode: "combined" },
   kafka: { replicas: BROKER_IDS.length },
@@ -156,6 +159,21 @@ describe("external clients that fail over by name", function () {
     log("both applications write and read");
   }
 
+  /** Runs a command that reads the stack file. For `up`, the page's comment has the value of `externalAccess.closed`. */
+  async function runOnStack(script: string, [site, ...flags]: readonly string[], comment: string): Promise<void> {
+    const platform = stacks[site as Site];
+    if (script === "up") platform.configure({ externalAccess: { closed: comment.includes("closed: true") } });
+    const { code, output } = await platform.stack.run(script, ...flags, ...(script === "up" ? ["--yes"] : []));
+    assert.equal(code, 0, output);
+  }
+
+  async function assertNothingIsPaused(): Promise<void> {
+    for (const { pods, stack } of Object.values(stacks)) {
+      const pause = pods.core.readNamespacedConfigMap({ namespace: stack.namespace, name: PAUSE_CONFIG_MAP_NAME });
+      await assert.rejects(pause, { code: 404 });
+    }
+  }
+
   /**
    * Follows the steps under a heading of the page.
    * @returns the output of the last `dr` command
@@ -164,9 +182,9 @@ describe("external clients that fail over by name", function () {
     let text = "";
     for (const { words, comment } of commandsOf(heading)) {
       log(words.join(" "));
-      const [script, ...args] = words;
-      if (script === "up") {
-        await stacks[args[0] as Site].up({ externalAccess: { closed: comment.includes("closed: true") } });
+      const [script = "", ...args] = words;
+      if (script !== "dr") {
+        await runOnStack(script, args, comment);
         continue;
       }
       const result = await dr(...args);
@@ -300,13 +318,16 @@ describe("external clients that fail over by name", function () {
   });
 
   it("R-DR-02 a switchover fails no write and loses no record", async () => {
+    await assert.rejects(stacks.main.preview({ externalAccess: { closed: true } }), /restart-outside-window/);
     await follow("Switchover by name");
+    await assertNothingIsPaused();
     assert.deepEqual(await lostAt("standby", IN_FLIGHT), []);
   });
 
   it("R-DR-02 a failback fails no write and loses no record", async () => {
     apps[1]?.restart("producer");
     await follow("Failback by name");
+    await assertNothingIsPaused();
     assert.deepEqual(await lostAt("main", IN_FLIGHT + REPEATED), []);
   });
 
@@ -331,5 +352,15 @@ describe("external clients that fail over by name", function () {
       lost.filter((value) => !reportedMissing.some((record) => record.value === value)),
       [],
     );
+  });
+
+  it("closes the main cluster when it returns", async () => {
+    for (const app of apps.splice(0)) app.stop();
+    gateways.main.process.kill("SIGCONT");
+    const isReportedAsOpen = async () => (await dr("status")).text.includes("main still accepts external clients");
+    await pollUntil("`dr status` reports the open cluster", 120, isReportedAsOpen);
+    await follow("When the main cluster returns");
+    assert.equal(await isReportedAsOpen(), false);
+    await assertNothingIsPaused();
   });
 });
