@@ -11,11 +11,13 @@ import { findMissingBackupSetting } from "../../components/backup/location.ts";
 import type { Settings } from "../../components/settings.ts";
 import { findFailingComponents, formatComponentProblems } from "../../deploy/cluster/blockedComponents.ts";
 import { resolveStackAccess } from "../../deploy/cluster/stackAccess.ts";
+import { followContextChange } from "../../deploy/engine/context/change.ts";
 import { type EngineOptions, requireStackFile } from "../../deploy/engine/engine.ts";
 import { StackNotFoundError } from "../../deploy/engine/errors.ts";
 import { withGracefulStop } from "../../deploy/engine/gracefulStop.ts";
 import * as operations from "../../deploy/engine/operations.ts";
 import type { OperationResult } from "../../deploy/engine/results.ts";
+import { runOperation } from "../../deploy/engine/runOperation.ts";
 import { openStepDurationCache } from "../../deploy/engine/stepTimes.ts";
 import { createCommandPause } from "../../deploy/pause/commandPause.ts";
 import { losses } from "../../deploy/plan/notices.ts";
@@ -72,6 +74,7 @@ export async function recoverPlatform(
   await assertBackupConfigured(stack, settings, engine);
   const savedState = await readRecoveryState(access, namespace);
   if (savedState === undefined) await assertNoBrokers(`${stack} ${engine.target ?? ""}`.trimEnd(), access, settings);
+  await assertMayLeaveCluster(stack, settings, engine);
   const { secret } = settings.backup;
   const secretRef = secret === null ? undefined : { namespace, secret };
   const keys = secretRef && (await findMissingBucketKeys(access, secretRef, env));
@@ -165,6 +168,17 @@ async function assertBackupConfigured(stack: string, { backup }: Settings, engin
     throw new Error(
       "The stack's state is lost, so the name of the bucket that the stack created is unknown. Set backup.bucket to that name.",
     );
+}
+
+/** The first deployment makes the same check, but only after the recovery has created objects in the selected cluster. */
+async function assertMayLeaveCluster(stack: string, { kubernetes }: Settings, engine: EngineOptions): Promise<void> {
+  if ((kubernetes.context ?? kubernetes.kubeconfig) === null) return;
+  const options = { ...engine, create: false };
+  await runOperation(stack, "state", options, (opened) => followContextChange(stack, opened, options)).catch(
+    (error: unknown) => {
+      if (!(error instanceof StackNotFoundError)) throw error;
+    },
+  );
 }
 
 /**

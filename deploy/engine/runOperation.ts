@@ -32,7 +32,8 @@ export interface DeployOptions extends WatchOptions, ClusterGuardOptions, Pick<A
   readonly signal?: AbortSignal;
   /**
    * Reads the actual state of every resource first. By default the engine does so only if the cluster lacks an object of
-   * the stack, or if Pulumi's own option `refresh` is set.
+   * the stack, or if Pulumi's own option `refresh` is set. If the stack file has a new `kubernetes.context`, only this
+   * option makes a preview or a deployment read that cluster instead of the previous one.
    */
   readonly refresh?: boolean;
   /** Fails with UnexpectedChangesError if anything would change. Defaults to false. */
@@ -155,7 +156,11 @@ export async function runOperation<T>(
     options.signal?.throwIfAborted();
     const found = await (openedStack ?? openPulumiStack(name, options));
     const refresh = decideRefresh(operation, options);
-    const withVariables = withEngineVariables(found.stack, { ...watchdog?.env, ...channel?.env });
+    const contextEnv =
+      runsProgram && options.refresh
+        ? await (await import("./context/change.ts")).followContextChange(name, found.stack, options)
+        : {};
+    const withVariables = withEngineVariables(found.stack, { ...contextEnv, ...watchdog?.env, ...channel?.env });
     const explicit = refresh ? withVariables : withoutRefresh(withVariables);
     // The shared process is not used with ESC, because only a program that the engine starts inherits the ESC
     // variables.
@@ -164,8 +169,13 @@ export async function runOperation<T>(
     const stack = address === undefined ? explicit : connectStackToProgram(explicit, address);
     opened = true;
     const guarded = selectGuard(operation, refresh, options);
-    if (guarded)
-      await (await import("./clusterGuard.ts")).assertStoredClusterIsOwn(name, found.stack, guarded, options);
+    if (guarded) {
+      const { assertStoredClusterIsOwn } = await import("./clusterGuard.ts");
+      await assertStoredClusterIsOwn(name, found.stack, guarded, {
+        ...options,
+        env: { ...options.env, ...contextEnv },
+      });
+    }
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
     const [planned, settings] = [createPlanRecorder(), createSettingsRecorder()];

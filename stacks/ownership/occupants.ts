@@ -16,6 +16,7 @@ export interface LiveStatefulSet extends Occupant {
   readonly isNodeSet: boolean;
   /** ZooKeeper has none. */
   readonly clusterId?: string | undefined;
+  readonly hasReadyBroker?: boolean;
 }
 
 /** The running object that has the same kind and name as an object in the state. */
@@ -74,7 +75,8 @@ const toOccupant = ({ metadata }: KubernetesObject): Occupant => ({
 function toLiveStatefulSet(set: V1StatefulSet): LiveStatefulSet {
   const variables = set.spec?.template.spec?.containers.find(({ name }) => name === "kafka")?.env;
   const clusterId = variables?.find(({ name }) => name === "CLUSTER_ID")?.value;
-  return { ...toOccupant(set), isNodeSet: belongsToNodes(set), clusterId };
+  const hasReadyBroker = set.metadata?.labels?.["app"] === "kafka" && (set.status?.readyReplicas ?? 0) > 0;
+  return { ...toOccupant(set), isNodeSet: belongsToNodes(set), clusterId, hasReadyBroker };
 }
 
 export function isOwnStatefulSet(

@@ -1,8 +1,11 @@
 /**
- * Loses a whole cluster together with the stack's state, and recovers the platform with one command from the stack file
- * and the backup bucket.
+ * Loses a whole cluster, and recovers the platform with one command from the stack file and the backup bucket. The stack's
+ * state is lost too in one case, and survives in the other. test/clouds/newCluster.test.ts has two real API servers.
  */
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { SchemaRegistry, SchemaType } from "@kafkajs/confluent-schema-registry";
 import type { V1Secret } from "@kubernetes/client-node";
 import {
@@ -14,11 +17,14 @@ import {
   ResourceTypes,
 } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
-import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
 import { topicFacts, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
+import { writeKubeconfig } from "../support/clouds/contexts.ts";
 import { runBackupCli } from "../support/cluster/backupCommand.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { GUARDED_SETTINGS } from "../support/maintenance/guarded.ts";
 import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 import { recordEvent } from "../support/reporting/reliability.ts";
 
@@ -36,11 +42,12 @@ const RIGHT = {
 } as const;
 const ORDER = JSON.stringify({ type: "record", name: "Order", fields: [{ name: "id", type: "long" }] });
 
-describe("a platform whose cluster and state are lost", function () {
+describe("a platform whose cluster is lost", function () {
   this.timeout(1_200_000);
   let platform: PlatformUnderTest;
   let s3: S3Server;
   let registry: SchemaRegistry;
+  let folder: string;
 
   const settings = (): SettingsInput => ({
     preset: "none",
@@ -66,20 +73,23 @@ describe("a platform whose cluster and state are lost", function () {
     registry = new SchemaRegistry({ host: String(platform.outputs["schemaRegistry"]), retry: { retries: 5 } });
   };
 
-  before(async () => {
+  beforeEach(async () => {
+    folder = mkdtempSync(join(tmpdir(), "recovery-"));
     s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     await open();
+  });
+  afterEach(async () => {
+    await platform.close();
+    await s3.stop();
+    rmSync(folder, { recursive: true });
+  });
+
+  /** Deploys the platform, fills it, and backs it up. */
+  async function prepareBackup(): Promise<void> {
     await platform.up();
     const body: unknown = { metadata: { name: KEYS }, stringData: s3.secret };
     await platform.pods.core.createNamespacedSecret({ namespace: platform.stack.namespace, body: body as V1Secret });
     openRegistry();
-  });
-  after(async () => {
-    await platform.close();
-    await s3.stop();
-  });
-
-  it("R-BKP-05 R-DR-05 is recovered with one command, including topics, ACLs, group offsets, records and their schemas", async () => {
     // Register another schema first, so that an empty registry would give the topic's schema a different id.
     const first = { type: SchemaType.AVRO, schema: ORDER.replace("Order", "First") } as const;
     await registry.register(first, { subject: "first-value" });
@@ -104,14 +114,10 @@ describe("a platform whose cluster and state are lost", function () {
       });
     });
     assert.match(await runBackupCli(platform, "now"), /2 schemas/);
-    const restored = new RegExp(`^${TOPIC}  restored as archived: ${RECORDS} records .* ${RECORDS} of them`, "m");
-    assert.match(await runBackupCli(platform, "drill"), restored);
-    const { namespace } = platform.stack;
-    const { data = {} } = await platform.pods.core.readNamespacedConfigMap({ name: "kafka-drill", namespace });
-    assert.ok(Date.now() - Date.parse(data[TOPIC] ?? "") < 300_000, JSON.stringify(data));
+  }
 
-    await platform.close();
-    await open();
+  /** @param event the name under which the result is recorded. By default it is not recorded. */
+  async function assertRecovers(event?: Parameters<typeof recordEvent>[0]): Promise<void> {
     const begin = Date.now();
     const said = await platform.recover(s3.secret);
     const longestGapMs = Date.now() - begin;
@@ -122,12 +128,12 @@ describe("a platform whose cluster and state are lost", function () {
     const log = (await readTopic(await admin(), TOPIC)).map(({ key }) => key);
     const report = {
       acknowledged: RECORDS,
-      lost: messages.map(({ key }) => String(key)).filter((key) => !log.includes(key)),
+      lost: Array.from({ length: RECORDS }, (_, key) => String(key)).filter((key) => !log.includes(key)),
       duplicates: log.filter((key, index) => log.indexOf(key) !== index),
       outOfOrder: log.filter((key, index) => index > 0 && Number(key) < Number(log[index - 1])),
       longestGapMs,
     };
-    recordEvent("A whole cluster and its state are lost, and recovered with `backup recover`", report);
+    if (event !== undefined) recordEvent(event, report);
     assert.deepEqual([report.lost, report.duplicates, report.outOfOrder], [[], [], []]);
 
     const facts = await topicFacts(await admin(), [TOPIC, OTHER]);
@@ -146,5 +152,33 @@ describe("a platform whose cluster and state are lost", function () {
       read.map(Number),
       Array.from({ length: RECORDS - READ }, (_, index) => READ + index),
     );
+  }
+
+  it("R-BKP-05 R-DR-05 is recovered with one command, including topics, ACLs, group offsets, records and their schemas", async () => {
+    await prepareBackup();
+    const restored = new RegExp(`^${TOPIC}  restored as archived: ${RECORDS} records .* ${RECORDS} of them`, "m");
+    assert.match(await runBackupCli(platform, "drill"), restored);
+    const { namespace } = platform.stack;
+    const { data = {} } = await platform.pods.core.readNamespacedConfigMap({ name: "kafka-drill", namespace });
+    assert.ok(Date.now() - Date.parse(data[TOPIC] ?? "") < 300_000, JSON.stringify(data));
+
+    await platform.close();
+    await open();
+    await assertRecovers("A whole cluster and its state are lost, and recovered with `backup recover`");
+  });
+
+  it("is recovered into a new context with its surviving state, although it is unattended and no window is open", async () => {
+    const [kubeconfig, local] = [join(folder, "kubeconfig"), embeddedClusterPaths(cacheFolder()).kubeconfig];
+    writeKubeconfig(kubeconfig, { old: local });
+    platform.keep(GUARDED_SETTINGS);
+    platform.stack.selectContext(kubeconfig, "old");
+    await prepareBackup();
+    const { sasl } = await admin();
+
+    await platform.removeObjects();
+    writeKubeconfig(kubeconfig, { new: local });
+    platform.stack.selectContext(kubeconfig, "new");
+    await assertRecovers();
+    assert.deepEqual((await admin()).sasl, sasl);
   });
 });

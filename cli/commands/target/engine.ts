@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
+import { overrideContext } from "../../../deploy/engine/context/override.ts";
 import { type EngineOptions, requireStackFile, stackFilePath } from "../../../deploy/engine/engine.ts";
 import { importEscVariables } from "../../../deploy/engine/esc.ts";
 import { loadStackSettings } from "../../../deploy/stackSettings.ts";
@@ -17,7 +18,6 @@ import { prepareKubeconfigTarget, prepareLocalTarget, resolveStateFolder } from 
 import { workingCopyName } from "../../start/workingCopy.ts";
 import { printStderr } from "../output.ts";
 import { resolveLocalCluster } from "./cluster.ts";
-import { overrideContext } from "./contextOverride.ts";
 import { type ClusterFlags, selectCluster } from "./flags.ts";
 import { type ClusterSettings, readStoredCluster } from "./storedCluster.ts";
 import { describeContext, printTargetLine } from "./targetLine.ts";

@@ -25,6 +25,8 @@ import { assertStackUnlocked } from "./stackLock.ts";
 export interface ClearOptions extends WatchOptions {
   /** Leaves the state alone if objects would be added to it, because that would change a plan that was approved. */
   readonly keepsPlan?: boolean;
+  /** Whether the user has asked the deployment that follows to refresh. */
+  readonly refresh?: boolean;
 }
 
 export type ConnectToCluster = (stack: Stack, options: ClearOptions) => Promise<PendingObjectClient>;
@@ -32,7 +34,11 @@ export type ConnectToCluster = (stack: Stack, options: ClearOptions) => Promise<
 export const connectToCluster: ConnectToCluster = async (stack, options) => {
   const { createPendingObjectClient } = await import("./pendingObjectClient.ts");
   const { resources = [] } = (await stack.exportStack()).deployment as StateWithPendingOperations;
-  const env = { ...process.env, ...options.env, ...(await escVariables(stack.name, options)) };
+  // A deployment that moves the stack to another cluster must change nothing in the previous one.
+  const contextEnv = options.refresh
+    ? await (await import("../context/change.ts")).followContextChange(stack.name, stack, options)
+    : {};
+  const env = { ...process.env, ...options.env, ...(await escVariables(stack.name, options)), ...contextEnv };
   return createPendingObjectClient(resources, env, options.workDir ?? PROJECT_ROOT);
 };
 

@@ -47,7 +47,7 @@ export class PlatformUnderTest {
   /** Opens the stack, and deletes the objects that an interrupted earlier run has left behind. */
   static async open(name: string, base: SettingsInput): Promise<PlatformUnderTest> {
     const platform = new PlatformUnderTest(await StackUnderTest.open(name), base);
-    await platform.#removeObjects();
+    await platform.removeObjects();
     return platform;
   }
 
@@ -157,11 +157,12 @@ export class PlatformUnderTest {
 
   async close(): Promise<void> {
     this.#restoreDns();
-    await this.#removeObjects();
+    await this.removeObjects();
     await this.stack.remove();
   }
 
-  async #removeObjects(): Promise<void> {
+  /** Deletes everything that the stack has in the cluster, and keeps its state. */
+  async removeObjects(): Promise<void> {
     const { core } = this.pods;
     const rbac = this.stack.kubeconfig.makeApiClient(RbacAuthorizationV1Api);
     const own = ({ metadata }: KubernetesObject): string[] =>

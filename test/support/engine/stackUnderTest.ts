@@ -106,10 +106,11 @@ export class StackUnderTest {
   readonly namespace: string;
   readonly kubeconfig: KubeConfig;
   readonly core: CoreV1Api;
-  readonly #options: deploy.EngineOptions & { readonly configFile: string };
+  #options: deploy.EngineOptions & { readonly configFile: string };
   readonly #folder: string;
   /** Earlier releases do not know the setting `repair`, and their stacks do not get the repair by themselves. */
   #isFromRelease = false;
+  #context: string | undefined;
 
   private constructor(name: string, kubeconfigPath: string, env: Readonly<Record<string, string>>) {
     this.name = name;
@@ -151,6 +152,12 @@ export class StackUnderTest {
     return this.#options.configFile;
   }
 
+  /** Gives the engine another kubeconfig, and makes the next stack file name one of its contexts. */
+  selectContext(kubeconfigPath: string, context: string): void {
+    this.#options = { ...this.#options, env: { ...this.#options.env, KUBECONFIG: kubeconfigPath } };
+    this.#context = context;
+  }
+
   /**
    * Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, merged with `change`. The repair is
    * off, because many tests delete and edit objects on purpose.
@@ -165,10 +172,8 @@ export class StackUnderTest {
     );
     const config = Object.fromEntries(Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value]));
     const { configFile } = this.#options;
-    writeFileSync(
-      configFile,
-      buildStackWorkingCopy(stringify({ config }), existsSync(configFile) ? readFileSync(configFile, "utf8") : ""),
-    );
+    const previous = existsSync(configFile) ? readFileSync(configFile, "utf8") : "";
+    writeFileSync(configFile, buildStackWorkingCopy(stringify({ config }), previous, this.#context));
   }
 
   preview(change?: SettingsInput, options: deploy.DeployOptions = {}): Promise<deploy.OperationResult> {

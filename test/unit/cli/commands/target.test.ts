@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
-import { overrideContext } from "../../../../cli/commands/target/contextOverride.ts";
 import { selectCluster } from "../../../../cli/commands/target/flags.ts";
+import { overrideContext } from "../../../../deploy/engine/context/override.ts";
 import { describeStateBackend, findStateBackend, folderHoldsStack } from "../../../../deploy/stateBackend.ts";
 import { loadKubeconfig } from "../../../../stacks/apiServer/kubeconfig.ts";
 
