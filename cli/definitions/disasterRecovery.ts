@@ -30,7 +30,9 @@ const status: CommandDefinition = {
   ...COMMON,
   name: "status",
   summary: "Show the replication lag of each topic",
-  details: "The command exits with 4 unless all topics are in sync.",
+  details:
+    "The command exits with 4 unless all topics are in sync. " +
+    "It also does so if the source cluster has accepted records after a switchover, or no longer blocks the clients that have moved.",
   options: [TOPICS_OPTION, ...SOURCE_OPTIONS],
   examples: ["dr status standby"],
   released: "withoutStackOperand",
@@ -63,6 +65,9 @@ const switchover: CommandDefinition = {
   ...COMMON,
   name: "switchover",
   summary: "Move clients from the source cluster to this stack, without losing records",
+  details:
+    "For topics that have already moved, the command restores the block in the source cluster and brings late records over. " +
+    "It exits with 4 if replication has stopped and the source cluster still has such records.",
   options: SWITCHOVER_OPTIONS,
   examples: ["dr switchover standby --dry-run", "dr switchover standby --within 5m"],
   load: async () => (await actions()).runDrSwitchover,

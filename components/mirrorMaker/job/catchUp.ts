@@ -30,10 +30,15 @@ export interface MirrorClusterPair {
    */
   readonly noted: () => Promise<ReadonlyMap<string, number>>;
   /**
-   * The cutover points of partitions that an earlier run switched. Clients may have written past these points on the
-   * target since then.
+   * The cutover points of the partitions whose producers an interrupted run has moved. Clients may have written past
+   * these points on the target since then.
    */
   readonly ended?: ReadonlyMap<string, MirrorProgress>;
+  /**
+   * The partitions whose records have another order on the target. A group that is before `end` on the source must not
+   * continue after `first` on the target, or it would skip records.
+   */
+  readonly reordered?: ReadonlyMap<string, { readonly end: number; readonly first: number }>;
 }
 
 export interface MirrorCatchUpResult {
@@ -97,9 +102,7 @@ export async function waitForLastRecords(
         (last.offset < nextToMirror && copy.end > 0) ||
         (await endsWithSameRecord(last, await readLastRecord(copy), log, nextToMirror)) ||
         (hasActiveProducers && (await findRecordOffset(last, log, copy)) !== undefined);
-      if (!isCopied) return;
-      const before = clusters.ended?.get(log.what);
-      copyEnds.set(log.what, before?.copied === log.end ? before : { copied: log.end, next: copy.end });
+      if (isCopied) copyEnds.set(log.what, { copied: log.end, next: copy.end });
     });
     pending = pending.filter(({ log }) => !copyEnds.has(log.what));
     if (pending.length === 0 || Date.now() > deadline) return { copyEnds, left: pending.map(({ log }) => log.what) };
@@ -111,16 +114,17 @@ export async function waitForLastRecords(
 
 /**
  * Waits until producers have stopped writing to the source and every record has reached the target.
- * @param quietMs how long all partitions must stay unchanged
+ * @param quiet how long all partitions must stay unchanged, in milliseconds. A function is called before each attempt.
  * @param deadline milliseconds since the epoch
  * @throws Error that lists the partitions that were still behind or being written to at the deadline
  */
 export async function waitUntilFullyMirrored(
   clusters: MirrorClusterPair,
-  quietMs: number,
+  quiet: number | (() => Promise<number>),
   deadline: number,
 ): Promise<ReadonlyMap<string, MirrorProgress>> {
   for (;;) {
+    const quietMs = typeof quiet === "number" ? quiet : await quiet();
     const openedAt = Date.now();
     const sources = await openPartitionLogs(clusters.from, clusters.topics, clusters.retry());
     const { copyEnds, left: pending } = await waitForLastRecords(sources, clusters, deadline, false);

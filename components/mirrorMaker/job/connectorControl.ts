@@ -14,6 +14,7 @@ import {
 import { joinPatternList, splitPatternList, withMovedGroupsExcluded } from "../../connect/config/patternLists.ts";
 import { isConnectorSwitchedOver } from "../../connect/job/plan.ts";
 import type { ConnectorInfo, ConnectorSourceOffset, ConnectRestClient } from "../../connect/job/rest.ts";
+import { toLiteralPattern } from "../filters.ts";
 import { isCheckpointConnector, type ReplicationFlow } from "./flow.ts";
 
 export interface MirrorWorkersClient {
@@ -22,6 +23,7 @@ export interface MirrorWorkersClient {
 }
 
 const POLL_INTERVAL_MS = 250;
+const SYNC_CONFIGS_KEY = "sync.topic.configs.enabled";
 
 export const fetchMirrorConnectors = ({ api, retry }: MirrorWorkersClient): Promise<Map<string, ConnectorInfo>> =>
   retryUntilDeadline("the workers", retry(), () => api.connectors());
@@ -59,11 +61,36 @@ export async function stopFlowPermanently(
   const found = await fetchMirrorConnectors(workers);
   const existing = flow.connectors.filter(({ name }) => found.has(name));
   for (const { name } of existing) await callWorkers(workers, `stop of ${name}`, (api) => api.change(name, "stop"));
-  for (const { name } of existing) {
+  for (const { name, config: declared } of existing) {
     await waitUntilStopped(name, workers, isSourceLost);
-    const config = { ...found.get(name)?.config, [SWITCHED_OVER_CONNECTOR_KEY]: "true" };
+    const syncsConfigs = declared[SYNC_CONFIGS_KEY];
+    const config = {
+      ...found.get(name)?.config,
+      ...(syncsConfigs !== undefined && { [SYNC_CONFIGS_KEY]: syncsConfigs }),
+      [SWITCHED_OVER_CONNECTOR_KEY]: "true",
+    };
     await callWorkers(workers, `the update of connector ${name}`, (api) => api.put(name, config));
   }
+}
+
+/**
+ * Lets a stopped flow copy records until {@link stopFlowPermanently} is called again. The flow stays marked as switched,
+ * and syncs neither offsets nor topic configs, because both may have changed on the target since.
+ * @param offsets the source offsets to correct. They are ignored if an interrupted run has left the connector running.
+ */
+export async function resumeRecordsOnly(
+  flow: ReplicationFlow,
+  workers: MirrorWorkersClient,
+  offsets: readonly ConnectorSourceOffset[],
+): Promise<void> {
+  const { name } = flow.source;
+  const found = await fetchMirrorConnectors(workers);
+  if (isFlowStopped(flow, found)) {
+    await callWorkers(workers, `offsets of ${name}`, (api) => api.setOffsets(name, offsets));
+    const config = { ...found.get(name)?.config, [SYNC_CONFIGS_KEY]: "false", [SWITCHED_OVER_CONNECTOR_KEY]: "true" };
+    await callWorkers(workers, `the update of connector ${name}`, (api) => api.put(name, config));
+  }
+  await callWorkers(workers, `start of ${name}`, (api) => api.change(name, "resume"));
 }
 
 /**
@@ -89,6 +116,16 @@ export async function resumeMirrorFlow(
     await callWorkers(workers, `the update of connector ${name}`, (api) => api.put(name, config));
     await callWorkers(workers, `start of ${name}`, (api) => api.change(name, "resume"));
   }
+}
+
+/** Returns a predicate for the groups that {@link excludeMovedGroups} has excluded. */
+export function excludedGroupMatcher(
+  flow: ReplicationFlow,
+  found: ReadonlyMap<string, ConnectorInfo>,
+): (group: string) => boolean {
+  const list = found.get(flow.connectors.find(isCheckpointConnector)?.name ?? "")?.config[MOVED_GROUPS_CONNECTOR_KEY];
+  const patterns = new Set(splitPatternList([list ?? ""]));
+  return (group) => patterns.has(toLiteralPattern(group));
 }
 
 /**

@@ -1,29 +1,25 @@
-/**
- * The cutover steps that a switchover and a failback share. A later run can tell which steps are done from the DENY
- * ACLs, the replicated records and the groups' offsets.
- */
+/** The cutover steps that a switchover and a failback share. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeError } from "../../../kafka/client/retry.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { type MirrorClusterPair, waitUntilFullyMirrored } from "./catchUp.ts";
 import {
-  type AclBinding,
-  createAclBindings,
-  cutoverAclsToCreate,
+  blockClients,
   cutoverAclsToRemove,
   type DenyAclTarget,
   deleteAclBindings,
   hasCutoverDenyAcl,
   readAllAclBindings,
-  waitForDenyAclsToApply,
 } from "./denyAcls.ts";
 import {
   commitTranslatedOffsets,
   readMirroredGroups,
+  restrictOffsetsToTopics,
   translateGroupOffsets,
   waitForConsumersToDrain,
 } from "./groups.ts";
+import { topicOfPartition } from "./partition.ts";
 import type { MirrorProgress } from "./recordSearch.ts";
 
 export interface CutoverPlan extends MirrorClusterPair {
@@ -32,6 +28,10 @@ export interface CutoverPlan extends MirrorClusterPair {
   /** The principals that MirrorMaker authenticates as on each cluster. */
   readonly copiers: { readonly from: string; readonly to: string };
   readonly isCopiedGroup: (group: string) => boolean;
+  /** The topics that have moved earlier, with their groups. */
+  readonly moved?: readonly string[];
+  /** Whether a group may already be consuming on the target, so that its offsets may only advance. By default, all may. */
+  readonly mayHaveMoved?: (group: string) => boolean;
   /**
    * Stops MirrorMaker from syncing the offsets of these groups. It is called before their offsets are set on the
    * target.
@@ -55,14 +55,17 @@ const COMMITS_MS = 1_000;
 export const toDenyAclTargets = (resource: DenyAclTarget["resource"], names: readonly string[]): DenyAclTarget[] =>
   names.map((name) => ({ resource, name }));
 
+/** Returns the topics whose producers have not moved yet. */
+function listClosingTopics({ topics, ended }: CutoverPlan): string[] {
+  const resumed = new Set([...(ended?.keys() ?? [])].map(topicOfPartition));
+  return topics.filter((topic) => !resumed.has(topic));
+}
+
 /** Returns the reasons why a cutover cannot start. It changes nothing. */
 export async function findCutoverBlockers(plan: CutoverPlan): Promise<string[]> {
-  const { own } = await readMirroredGroups(plan, plan.isCopiedGroup);
+  const { own } = await readMirroredGroups({ ...plan, topics: listClosingTopics(plan) }, plan.isCopiedGroup);
   const { busy } = await readMirroredGroups({ ...plan, from: plan.to }, plan.isCopiedGroup);
-  const acls = (await readAllAclBindings(plan.from, plan.retry())) ?? [];
-  // A DENY ACL shows that the group has already moved.
-  const isMoved = (name: string) => hasCutoverDenyAcl(acls, { resource: "group", name });
-  const consuming = own.map(({ name }) => name).filter((name) => busy.has(name) && !isMoved(name));
+  const consuming = own.map(({ name }) => name).filter((name) => busy.has(name));
   if (consuming.length === 0) return [];
   return [
     `${plan.names.to} has members in ${summarizeList(consuming)}. Stop these consumers, because the offsets of an active group cannot be set`,
@@ -72,6 +75,8 @@ export async function findCutoverBlockers(plan: CutoverPlan): Promise<string[]> 
 export interface CutoverResult {
   readonly copyEnds: ReadonlyMap<string, MirrorProgress>;
   readonly ms: number;
+  /** Whether something deleted the DENY ACLs during the cutover. */
+  readonly wasBlockDeleted?: boolean;
 }
 
 /**
@@ -79,44 +84,61 @@ export interface CutoverResult {
  * @returns undefined if replication did not catch up in time and producers were unblocked again
  */
 export async function runCutover(plan: CutoverPlan, out: Reporter): Promise<CutoverResult | undefined> {
-  const { from, to, topics, retry, names, copiers } = plan;
-  const acls = await readAllAclBindings(from, retry());
-  const closed = toDenyAclTargets("topic", topics);
+  const { from, to, retry, names, copiers } = plan;
+  const closing = listClosingTopics(plan);
+  const closed = toDenyAclTargets("topic", closing);
   const began = Date.now();
   const elapsed = () => `${((Date.now() - began) / 1000).toFixed(1)} s`;
 
-  let copyEnds: ReadonlyMap<string, MirrorProgress>;
-  try {
-    if (acls === undefined)
+  let attempts = 0;
+  let deletions = 0;
+  /** Creates the block or restores it, and returns the silence that shows that the producers have stopped. */
+  const block = async (): Promise<number> => {
+    const result = await blockClients(from, closed, copiers.from, retry());
+    if (attempts === 0)
       out.line(
-        `${names.from} has no authorizer, so stop the producers yourself. They count as stopped when no topic grows for 10 s`,
+        result
+          ? `${names.from} rejects writes to ${pluralize(closing.length, "topic")}`
+          : `${names.from} has no authorizer, so stop the producers yourself. They count as stopped when no topic grows for 10 s`,
       );
-    else {
-      const newAcls = closed.flatMap((topic) => cutoverAclsToCreate(acls, topic, copiers.from));
-      await createAclBindings(from, newAcls, retry());
-      await waitForDenyAclsToApply(from, closed, retry());
-      out.line(`${names.from} rejects writes to ${pluralize(topics.length, "topic")}`);
+    if (result && (!result.isApplied || (attempts > 0 && result.created.length > 0))) deletions += 1;
+    attempts += 1;
+    return result?.isApplied ? QUIET_MS.denied : QUIET_MS.open;
+  };
+
+  let points: CutoverResult["copyEnds"] = new Map();
+  try {
+    if (closing.length > 0) {
+      points = await waitUntilFullyMirrored({ ...plan, topics: closing }, block, began + plan.limit);
+      await block();
+      await removeDenyAcls(to, closed, copiers.to, plan);
     }
-    copyEnds = await waitUntilFullyMirrored(plan, acls ? QUIET_MS.denied : QUIET_MS.open, began + plan.limit);
-    await plan.keep?.(copyEnds);
-    await removeDenyAcls(to, closed, copiers.to, plan);
   } catch (error) {
     await removeDenyAcls(from, closed, copiers.from, plan).catch((cleanupError: unknown) => {
       throw new Error(
         `${describeError(error)}. Producers are still denied at ${names.from}, because the DENY ACLs could not be removed: ${describeError(cleanupError)}. Run the same command again`,
       );
     });
+    if (deletions > 0)
+      out.error(
+        `x something deletes the DENY ACLs at ${names.from}. Stop the tool that manages the ACLs of User:*, or stop the producers before you try again`,
+      );
     out.error(
       `failed: ${describeError(error)}. Producers can continue at ${names.from}, ${elapsed()} after they were stopped`,
     );
     return undefined;
   }
+  // The block must stay if this fails, because the points may have been saved nevertheless.
+  await plan.keep?.(points).catch((error: unknown) => {
+    throw new Error(`${describeError(error)}. Producers are still denied at ${names.from}. Run the same command again`);
+  });
+  const copyEnds = new Map([...(plan.ended ?? []), ...points]);
   const ms = Date.now() - began;
   out.line(
     `0 records lost: the last record of ${pluralize(copyEnds.size, "partition")} is at ${names.to}. Producers can continue there, ${elapsed()} after they were stopped`,
   );
-  await moveGroups(plan, acls, copyEnds, out);
-  return { copyEnds, ms };
+  await moveGroups(plan, copyEnds, out);
+  return { copyEnds, ms, wasBlockDeleted: deletions > 0 };
 }
 
 /**
@@ -139,31 +161,18 @@ export async function removeDenyAcls(
   return denied.length;
 }
 
-async function moveGroups(
-  plan: CutoverPlan,
-  acls: readonly AclBinding[] | undefined,
-  copyEnds: CutoverResult["copyEnds"],
-  out: Reporter,
-): Promise<void> {
+async function moveGroups(plan: CutoverPlan, copyEnds: CutoverResult["copyEnds"], out: Reporter): Promise<void> {
   const { from, to, topics, retry, names, copiers, isCopiedGroup } = plan;
   await waitForConsumersToDrain(plan, isCopiedGroup, Date.now() + DRAIN_MS);
-  const currentAcls = acls === undefined ? undefined : await readAllAclBindings(from, retry());
-  const isMoved = (topic: string) =>
-    topics.includes(topic) || hasCutoverDenyAcl(currentAcls ?? [], { resource: "topic", name: topic });
+  const moved = new Set([...topics, ...(plan.moved ?? [])]);
   const before = await readMirroredGroups(plan, isCopiedGroup);
   // A group that also reads topics that are not moving must keep consuming those on the source.
   const readsMovedOnly = (name: string) =>
-    Object.keys(before.all.find((group) => group.name === name)?.offsets ?? {}).every(isMoved);
+    Object.keys(before.all.find((group) => group.name === name)?.offsets ?? {}).every((topic) => moved.has(topic));
   const leaving = toDenyAclTargets("group", before.own.map(({ name }) => name).filter(readsMovedOnly));
-  const newlyDenied =
-    currentAcls === undefined ? [] : leaving.filter((group) => !hasCutoverDenyAcl(currentAcls, group));
-  await createAclBindings(
-    from,
-    newlyDenied.flatMap((group) => cutoverAclsToCreate(currentAcls ?? [], group, copiers.from)),
-    retry(),
-  );
+  const { created = [] } = (await blockClients(from, leaving, copiers.from, retry())) ?? {};
   // Wait for offset commits that were already in flight.
-  if (newlyDenied.some(({ name }) => before.busy.has(name))) await sleep(COMMITS_MS);
+  if (created.some(({ name }) => before.busy.has(name))) await sleep(COMMITS_MS);
   const { own } = await readMirroredGroups(plan, isCopiedGroup);
   const [translatedGroups] = await Promise.all([
     translateGroupOffsets(own, plan, copyEnds),
@@ -178,8 +187,16 @@ async function moveGroups(
     copiers.to,
     plan,
   );
-  const problems = await commitTranslatedOffsets(translatedGroups, plan, (group) =>
-    newlyDenied.some(({ name }) => name === group) ? copyEnds : undefined,
+  // An interrupted run may have set some offsets, and their groups may have continued on the target since.
+  const closing = new Set(listClosingTopics(plan));
+  const { busy } = await readMirroredGroups({ ...plan, from: to }, isCopiedGroup);
+  const wanted = translatedGroups.map((group) =>
+    busy.has(group.name) ? restrictOffsetsToTopics(group, closing) : group,
+  );
+  // The offsets of any other group are replaced even if they are past the cutover point. MirrorMaker may have set them
+  // to the copy of a late record, which would skip the records that clients have written before it.
+  const problems = await commitTranslatedOffsets(wanted, plan, (group) =>
+    (plan.mayHaveMoved?.(group) ?? true) ? undefined : new Map(),
   );
   for (const problem of problems) out.error(`x ${problem}`);
   if (problems.length > 0) throw new Error("the offsets of some groups were not set. Run the same command again");

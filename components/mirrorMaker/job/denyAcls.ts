@@ -1,7 +1,7 @@
 /**
- * Manages the DENY ACLs that block clients from topics and groups on one cluster, and that survive an interrupted run.
- * They apply to `User:*`, because operators that manage users delete ACLs that others add to those users. A second ACL,
- * for a host that does not exist, marks them as ours.
+ * Manages the DENY ACLs that block clients from topics and groups on one cluster. They apply to `User:*`, and a second
+ * ACL, for a host that does not exist, marks them as ours. Tools that manage the cluster's ACLs may delete them at any
+ * time, so they do not show what has moved.
  */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
 import { type Acl, type AclOperation, formatAcl } from "../../../kafka/access/acl.ts";
@@ -39,6 +39,8 @@ const OPERATIONS: Readonly<Record<DenyAclTarget["resource"], { deny: AclOperatio
 const NO_AUTHORIZER = "SECURITY_DISABLED";
 const NOT_AUTHORIZED = "CLUSTER_AUTHORIZATION_FAILED";
 const ACLS_PER_REQUEST = 1_000;
+/** Brokers receive a new ACL within milliseconds, unless something deletes it first. */
+const MAX_APPLY_MS = 5_000;
 
 const literalAcl = ({ resource, name }: DenyAclTarget, operation: AclOperation, rest: Partial<Acl>): Acl => ({
   permission: "deny",
@@ -73,6 +75,18 @@ const aclCovers = ({ resource, pattern, name }: Acl, target: DenyAclTarget): boo
 
 export const hasCutoverDenyAcl = (acls: readonly AclBinding[], target: DenyAclTarget): boolean =>
   includesBinding(acls, markerBinding(target));
+
+/** Returns the topics that have our DENY ACLs. */
+export function listTopicsWithCutoverAcls(acls: readonly AclBinding[], topics: readonly string[]): string[] {
+  const known = new Set(acls.map(bindingText));
+  return topics.filter((name) => known.has(bindingText(markerBinding({ resource: "topic", name }))));
+}
+
+/** Returns the resources that clients can use, because neither we nor anyone else has denied them. */
+export function findUnblockedTargets(acls: readonly AclBinding[], targets: readonly DenyAclTarget[]): DenyAclTarget[] {
+  const known = new Set(acls.map(bindingText));
+  return targets.filter((target) => !known.has(bindingText(denyBinding(target))));
+}
 
 /**
  * Returns the ACLs that block clients from a resource. With `allow.everyone.if.no.acl.found`, the first ACL on a
@@ -136,12 +150,43 @@ export async function waitForDenyAclsToApply(
     const { brokers } = await cluster.call("any", "Metadata", [], false, false);
     await Promise.all(
       brokers.map(async (broker) => {
-        const known = new Set((await describeAclsOnBroker(cluster, broker))?.map(bindingText));
-        const open = targets.find((target) => !known.has(bindingText(denyBinding(target))));
+        const [open] = findUnblockedTargets((await describeAclsOnBroker(cluster, broker)) ?? [], targets);
         if (open) throw new TransientError(`broker ${broker.nodeId} still lets clients write to ${open.name}`);
       }),
     );
   });
+}
+
+export interface BlockResult {
+  /** The resources that were not blocked before. */
+  readonly created: readonly DenyAclTarget[];
+  /** Whether every broker has listed all the DENY ACLs. */
+  readonly isApplied: boolean;
+}
+
+/**
+ * Creates the DENY ACLs that are missing, and waits briefly for the brokers to enforce them.
+ * @returns undefined if the brokers have no authorizer
+ */
+export async function blockClients(
+  cluster: KafkaClusterClient,
+  targets: readonly DenyAclTarget[],
+  mirrorPrincipal: string,
+  retry: RetryOptions,
+): Promise<BlockResult | undefined> {
+  const acls = await readAllAclBindings(cluster, retry);
+  if (acls === undefined) return undefined;
+  const created = findUnblockedTargets(acls, targets);
+  const bindings = created.flatMap((target) => cutoverAclsToCreate(acls, target, mirrorPrincipal));
+  await createAclBindings(cluster, bindings, retry);
+  try {
+    const deadline = Math.min(retry.deadline, Date.now() + MAX_APPLY_MS);
+    await waitForDenyAclsToApply(cluster, targets, { ...retry, deadline });
+    return { created, isApplied: true };
+  } catch (error) {
+    if (!(error instanceof TransientError)) throw error;
+    return { created, isApplied: false };
+  }
 }
 
 function assertNoAclError(code: number, message: string | null | undefined): void {

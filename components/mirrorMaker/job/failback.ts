@@ -14,21 +14,21 @@ import type { ConnectorSourceOffset } from "../../connect/job/rest.ts";
 import { type ConfirmedEffectsOption, describeUnconfirmedEffects } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
-import { FAILOVER_REQUEST_CONCURRENCY, waitForLastRecords } from "./catchUp.ts";
+import { waitForLastRecords } from "./catchUp.ts";
 import {
   createConnectorAtOffsets,
   deleteConnectorAndOffsets,
   excludeMovedGroups,
   fetchMirrorConnectors,
-  fetchMirroredOffsets,
   findFlowProblem,
   hasFlowSwitchedOver,
+  isFlowStopped,
   resumeMirrorFlow,
   toMirrorSourceOffsets,
 } from "./connectorControl.ts";
-import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyAclTargets } from "./cutover.ts";
-import { clearCutoverPoints, readCutoverPoints } from "./cutoverPoints.ts";
+import { type CutoverPlan, findCutoverBlockers, removeDenyAcls, runCutover, toDenyAclTargets } from "./cutover.ts";
 import { isClusterReachable } from "./dataLoss.ts";
+import { readAllAclBindings } from "./denyAcls.ts";
 import {
   type FailoverContext,
   failbackCutoverPlan,
@@ -38,9 +38,11 @@ import {
 import { selectTopicsByPatterns } from "./flow.ts";
 import { readMirroredGroups } from "./groups.ts";
 import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
-import { openPartitionLogs } from "./partition.ts";
+import { copyBackAroundLateRecords } from "./moves/directWrites.ts";
+import { type FailbackProgress, forgetMoves, type PartitionMove, saveMoves, toPartitionMove } from "./moves/record.ts";
+import { type MoveState, readMoveState } from "./moves/state.ts";
+import { openPartitionLogs, type PartitionLog } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
-import { inferCutoverPoint } from "./recordSearch.ts";
 import { checkExternalClientReadiness, formatDnsInstruction, listenerClosedMessage } from "./sharedHost.ts";
 
 export interface FailbackOptions extends ConfirmedEffectsOption {
@@ -59,11 +61,16 @@ export interface FailbackOptions extends ConfirmedEffectsOption {
 const CAUGHT_UP_MS = 5_000;
 const PROGRESS_INTERVAL_MS = 30_000;
 const WRITE_OPERATION_BIT = 1 << 4;
+/** Each partition with late records holds a window of those records in memory. */
+const LATE_PARTITION_CONCURRENCY = 2;
 
 /** The point at which a partition diverged between the two clusters. */
 interface PartitionFork {
   readonly topic: string;
-  readonly index: number;
+  /** The local partition. */
+  readonly log: PartitionLog;
+  /** The entry of the record while the failback is in progress. */
+  readonly move: PartitionMove & { readonly failback: FailbackProgress };
   /** `next` is the first local offset that the original cluster lacks, and `fresh` is the number of such offsets. */
   readonly next: number;
   readonly fresh: number;
@@ -80,7 +87,13 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     return refuseMove(failover, [`${flow.from} does not answer`]);
   }
   const found = await fetchMirrorConnectors(workers);
-  if (!hasFlowSwitchedOver(flow, found)) {
+  const state = await readMoveState(failover, await readAllAclBindings(old, retry()));
+  const ended = new Map(
+    [...state.moves].flatMap(([what, { failback }]) => (failback?.point ? [[what, failback.point] as const] : [])),
+  );
+  // If an interrupted run has returned the producers, only the groups and the forward flow are left.
+  const hasReturned = ended.size > 0;
+  if (!hasFlowSwitchedOver(flow, found) && !hasReturned) {
     const code = refuseMove(failover, [
       `the switchover from ${flow.from} is not complete. Run \`${commandLine("dr switchover <stack>")}\` to move the other topics, or \`${commandLine("dr switchover <stack> --undo")}\` to return the topics that nobody has written to at ${flow.to}`,
     ]);
@@ -89,10 +102,10 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   }
   const { topics, own } = await selectFailbackTopics(failover, options.topics);
   const connector = withExcludedTopics(options.connector, own);
-  const change = failbackCutoverPlan(failover, connector, topics, within);
+  const change = { ...failbackCutoverPlan(failover, connector, topics, within), ended };
   const running = found.get(connector.name);
   const isCopyingBack = running !== undefined && running.state !== "STOPPED";
-  const forks = await findForks(failover, topics, await change.noted(), isCopyingBack);
+  const forks = await findForks(failover, state, topics, await change.noted(), isCopyingBack);
   printFailbackPlan(failover, forks, topics);
   for (const topic of own)
     out.line(`  ${topic}  stays at ${flow.to}, because ${flow.from} never had it. To include it, add it to --topics`);
@@ -100,6 +113,10 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   const blockers = await findCutoverBlockers(change);
   if (sharedHost)
     blockers.push(...(await checkExternalClientReadiness(forwardCutoverPlan(failover, topics, 0))).problems);
+  if (!hasReturned && found.get(flow.source.name)?.tasks.length)
+    blockers.push(
+      `late records are still being replicated from ${flow.from}. To finish that, run \`${commandLine("dr switchover <stack>")}\``,
+    );
   if (hasDifferentTopics)
     blockers.push("an earlier failback started with other topics. Use the same --topics as that run");
   const effects = [
@@ -107,7 +124,7 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     ...own.map((topic) => `leave ${topic} behind at ${flow.to}`),
     ...forks
       .filter(({ alone: [first, next] }) => next > first)
-      .map(({ topic, index }) => `leave records of ${topic}/${index} unreplicated at ${flow.from}`),
+      .map(({ log }) => `leave records of ${log.what} unreplicated at ${flow.from}`),
   ];
   blockers.push(...describeUnconfirmedEffects(effects, options.confirmed));
   if (blockers.length > 0) return refuseMove(failover, blockers);
@@ -116,20 +133,22 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     reportMove(failover, "planned", { topics, effects });
     return AGENT_EXIT_CODES.ok;
   }
-  // If the connector is already running, an earlier run created it, and it continues from its committed offsets.
-  if (findFlowProblem({ ...flow, source: connector }, found) !== undefined) {
-    if (!(await canWriteTopics(old, topics, retry())))
-      await allowMirrorMaker(old, failover.copiers.from, topics, failover, flow.from);
-    await deleteConnectorAndOffsets(connector.name, workers);
-    await createConnectorAtOffsets(
-      connector,
-      workers,
-      forks.flatMap(({ topic, index, next }) => toMirrorSourceOffsets(flow.to, topic, index, next)),
-    );
-    out.line(`replicating the new records of ${flow.to} to ${flow.from}`);
+  const moves = new Map(forks.map(({ log, move }) => [log.what, move]));
+  if (!hasReturned) {
+    // From here on, new records at the original cluster must not be mistaken for late records.
+    await saveMoves(here, flow.from, new Map([...state.moves, ...moves]), retry());
+    // If the connector is already running, an earlier run created it, and it continues from its committed offsets.
+    if (findFlowProblem({ ...flow, source: connector }, found) !== undefined) {
+      if (!(await canWriteTopics(old, topics, retry())))
+        await allowMirrorMaker(old, failover.copiers.from, topics, failover, flow.from);
+      await deleteConnectorAndOffsets(connector.name, workers);
+      const offsets = await skipLateRecords(failover, forks, moves);
+      await createConnectorAtOffsets(connector, workers, offsets);
+      out.line(`replicating the new records of ${flow.to} to ${flow.from}`);
+    }
+    if (sharedHost) await raiseProducerIds(here, old, retry);
+    await waitUntilCaughtUp(failover, topics, connector);
   }
-  if (sharedHost) await raiseProducerIds(here, old, retry);
-  await waitUntilCaughtUp(failover, topics, connector);
   // Ask to close the listener only now, because external clients would otherwise be blocked for the whole catch-up.
   const steps = sharedHost ? (await checkExternalClientReadiness(change)).steps : [];
   if (steps.length > 0) {
@@ -140,7 +159,17 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     reportMove(failover, "waiting", { topics, steps });
     return AGENT_EXIT_CODES.drift;
   }
-  const result = await runCutover(change, out);
+  const reordered = new Map(
+    [...moves].map(([what, { copied, failback }]) => [what, { end: failback.lateEnd ?? 0, first: copied }]),
+  );
+  const keep: CutoverPlan["keep"] = (points) => {
+    const entries = [...points].map(([what, point]) => {
+      const move = moves.get(what) ?? toPartitionMove({ copied: 0, next: 0 });
+      return [what, { ...move, failback: { sourceEnd: 0, ...move.failback, point } }] as const;
+    });
+    return saveMoves(here, flow.from, new Map(entries), retry());
+  };
+  const result = await runCutover({ ...change, reordered, keep, mayHaveMoved: () => hasReturned }, out);
   if (!result) {
     if (sharedHost) out.error(listenerClosedMessage(flow.to));
     return AGENT_EXIT_CODES.failed;
@@ -168,8 +197,10 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     failover,
   );
   await excludeMovedGroups(flow, workers, () => []);
-  await clearCutoverPoints(here, flow.from, topics, retry());
-  await resumeMirrorFlow(flow, workers, positions);
+  const isStopped = hasFlowSwitchedOver(flow, found) || isFlowStopped(flow, found);
+  await resumeMirrorFlow(flow, workers, isStopped ? positions : []);
+  // This comes last, so that an interrupted run can be repeated.
+  await forgetMoves(here, flow.from, undefined, retry());
   out.line(`${flow.from} is replicated to ${flow.to} again`);
   if (sharedHost) out.line(formatDnsInstruction(sharedHost, flow.from));
   reportMove(failover, "back", { topics, pauseMs: result.ms });
@@ -205,35 +236,62 @@ function withExcludedTopics(connector: ConnectorSpec, excluded: readonly string[
  * periodically, so it may have copied the first records of a partition that `mirroredBack` does not list.
  */
 async function findForks(
-  { flow, from: old, to: here, workers, retry }: FailoverContext,
+  { to: here, retry }: FailoverContext,
+  { partitions, moves }: MoveState,
   topics: readonly string[],
   mirroredBack: ReadonlyMap<string, number>,
   isCopyingBack: boolean,
 ): Promise<PartitionFork[]> {
-  const [ended, sourceOffsets] = [
-    await readCutoverPoints(here, flow.from, retry()),
-    await fetchMirroredOffsets(flow, workers),
-  ];
-  const [originalLogs, localLogs] = [
-    await openPartitionLogs(old, topics, retry()),
-    await openPartitionLogs(here, topics, retry()),
-  ];
-  const forks: PartitionFork[] = [];
-  const all = [...localLogs].flatMap(([topic, logs]) => logs.map((log) => ({ topic, log })));
-  await forEachConcurrently(all, FAILOVER_REQUEST_CONCURRENCY, async ({ topic, log }) => {
-    const originalLog = originalLogs.get(topic)?.[log.index];
-    const { copied, next } = !originalLog
-      ? { copied: 0, next: log.start }
-      : (ended.get(log.what) ??
-        (await inferCutoverPoint(originalLog, log, sourceOffsets.get(log.what) ?? originalLog.start)));
-    const resumeOffset = mirroredBack.get(log.what);
-    const first = Math.max(next, resumeOffset ?? 0);
-    // Once replication back has begun, the original log also contains those records, so its end no longer marks this
-    // range.
-    const alone = [copied, isCopyingBack || resumeOffset !== undefined ? copied : (originalLog?.end ?? 0)] as const;
-    forks.push({ topic, index: log.index, next: first, fresh: log.end - first, alone });
+  const originals = new Map(partitions.map((partition) => [partition.log.what, partition]));
+  const localLogs = await openPartitionLogs(here, topics, retry());
+  const forks = [...localLogs].flatMap(([topic, logs]) =>
+    logs.map((log): PartitionFork => {
+      const original = originals.get(log.what);
+      const stored = moves.get(log.what);
+      // A partition that the original cluster never had is copied from its start.
+      const before = stored && (original || stored.failback) ? stored : toPartitionMove({ copied: 0, next: log.start });
+      const reached = original?.mirrored ?? 0;
+      const resumeOffset = mirroredBack.get(log.what);
+      // Once replication back has begun, the original log also contains those records, so its end no longer marks the
+      // records that only the original cluster has.
+      const sourceEnd = isCopyingBack || resumeOffset !== undefined ? reached : (original?.log.end ?? 0);
+      const move = { ...before, reached, failback: before.failback ?? { sourceEnd } };
+      const next = Math.max(move.next, resumeOffset ?? 0);
+      const late = resumeOffset === undefined ? reached - move.copied : 0;
+      const fresh = Math.max(0, log.end - next - late);
+      return { topic, log, move, next, fresh, alone: [reached, move.failback.sourceEnd] };
+    }),
+  );
+  return forks.toSorted((a, b) => a.topic.localeCompare(b.topic) || a.log.index - b.log.index);
+}
+
+/**
+ * Copies each partition back up to its last late record, which the original cluster already has.
+ * @param moves receives the position of those records, which is also saved
+ * @returns the offsets from which the connector continues
+ */
+async function skipLateRecords(
+  failover: FailoverContext,
+  forks: readonly PartitionFork[],
+  moves: Map<string, PartitionFork["move"]>,
+): Promise<ConnectorSourceOffset[]> {
+  const { flow, from: old, to: here, retry, out } = failover;
+  const starts = new Map<PartitionFork, number>();
+  const mixed = forks.filter(({ move, next }) => move.reached > move.copied && next === move.next);
+  const originals = await openPartitionLogs(old, [...new Set(mixed.map(({ topic }) => topic))], retry());
+  await forEachConcurrently(mixed, LATE_PARTITION_CONCURRENCY, async (fork) => {
+    const { topic, log, move } = fork;
+    const original = originals.get(topic)?.[log.index];
+    if (!original) return;
+    out.progress(`copying ${log.what} back without its late records`);
+    const { next, lateEnd } = await copyBackAroundLateRecords(failover, { topic, log: original, move }, log);
+    starts.set(fork, next);
+    moves.set(log.what, { ...move, failback: { ...move.failback, lateEnd } });
   });
-  return forks.toSorted((a, b) => a.topic.localeCompare(b.topic) || a.index - b.index);
+  if (mixed.length > 0) await saveMoves(here, flow.from, moves, retry());
+  return forks.flatMap((fork) =>
+    toMirrorSourceOffsets(flow.to, fork.topic, fork.log.index, starts.get(fork) ?? fork.next),
+  );
 }
 
 function printFailbackPlan(
@@ -245,11 +303,11 @@ function printFailbackPlan(
   out.line(
     `plan: failback from ${flow.to} to ${flow.from}, with ${pluralize(fresh, "offset")} to copy back: ${topics.join(", ") || "no topic"}`,
   );
-  for (const { topic, index, alone } of forks) {
+  for (const { log, alone } of forks) {
     const [first, next] = alone;
     if (next > first)
       out.line(
-        `! ${topic}/${index}: ${flow.from} has offsets ${first} to ${next - 1}, which were never replicated. They stay there, before the records from ${flow.to}`,
+        `! ${log.what}: ${flow.from} has offsets ${first} to ${next - 1}, which were never replicated. They stay there, before the records from ${flow.to}`,
       );
   }
 }

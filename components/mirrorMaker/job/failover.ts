@@ -6,7 +6,6 @@ import { describeUnconfirmedEffects } from "../../shared/runtime/confirmedEffect
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { fetchMirroredOffsets, stopFlowPermanently } from "./connectorControl.ts";
 import { removeDenyAcls, toDenyAclTargets } from "./cutover.ts";
-import { readCutoverPoints, saveCutoverPoints } from "./cutoverPoints.ts";
 import { describeNewestRecords, isClusterReachable, LoginRejectedError, reportDataLoss } from "./dataLoss.ts";
 import {
   type FailoverContext,
@@ -16,9 +15,9 @@ import {
 } from "./failoverContext.ts";
 import { readMirroredGroups } from "./groups.ts";
 import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
-import { openPartitionLogs } from "./partition.ts";
+import { type MoveRecord, readStoredMoves, saveMoves, toPartitionMove } from "./moves/record.ts";
+import { openPartitionLogs, topicOfPartition } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
-import type { MirrorProgress } from "./recordSearch.ts";
 import { formatClosedSetting, listenerOpeningSteps } from "./sharedHost.ts";
 import { readEndOffsetsSnapshot } from "./sourceEndOffsets.ts";
 import { printDnsInstruction, type SwitchoverOptions } from "./switch.ts";
@@ -66,7 +65,7 @@ export async function runFailover(
   if (failover.sharedHost) await raiseProducerIds(to, to, retry);
   await stopFlowPermanently(flow, workers, true);
   const copied = await fetchMirroredOffsets(flow, workers);
-  await saveCutoverPoints(to, flow.from, await failoverCutoverPoints(failover, topics, copied), retry());
+  await saveMoves(to, flow.from, await listMovesAfterLoss(failover, topics, copied), retry());
   const losses = await reportDataLoss(failover, { name: flow.from, topics }, copied, out);
   const { all } = await readMirroredGroups(
     { ...toMirrorClusterPair(failover, topics), from: to },
@@ -85,9 +84,12 @@ export async function runFailover(
   out.line(
     `when ${flow.from} is back, \`${commandLine("dr failback <stack>")}\` lists the records that were never replicated`,
   );
+  out.line(
+    `before you edit or delete an object of ${flow.from}, such as a client's Secret or a route, run \`${commandLine("pause <its stack> --reason failover")}\`, because its repair would undo the change`,
+  );
   if (failover.sharedHost) {
     out.line(
-      `keep external clients away from ${flow.from}, and once it answers, deploy its stack ${formatClosedSetting(true)}`,
+      `keep external clients away from ${flow.from} with a firewall rule, and once it answers, deploy its stack ${formatClosedSetting(true)}`,
     );
     for (const step of await listenerOpeningSteps(to, flow.to, retry())) out.line(step);
   }
@@ -95,8 +97,6 @@ export async function runFailover(
   reportMove(failover, "switched", { topics, groups, ...losses });
   return AGENT_EXIT_CODES.ok;
 }
-
-const topicOfPartition = (partition: string): string => partition.slice(0, partition.lastIndexOf("/"));
 
 /** The source's recorded end offsets change only if the source has come back and accepted more records. */
 async function listLossEffects({ flow, to, retry }: FailoverContext, topics: readonly string[]): Promise<string[]> {
@@ -112,15 +112,22 @@ async function listLossEffects({ flow, to, retry }: FailoverContext, topics: rea
   });
 }
 
-/** Returns the cutover points after the source was lost. Topics that moved earlier keep their stored points. */
-async function failoverCutoverPoints(
+/** Returns the record after the source was lost. Topics that moved earlier keep their cutover points. */
+async function listMovesAfterLoss(
   { flow, to, retry }: FailoverContext,
   topics: readonly string[],
-  copied: ReadonlyMap<string, number>,
-): Promise<ReadonlyMap<string, MirrorProgress>> {
-  const before = await readCutoverPoints(to, flow.from, retry());
+  mirrored: ReadonlyMap<string, number>,
+): Promise<MoveRecord> {
+  const { moves } = await readStoredMoves(to, flow.from, retry());
+  const moved = new Set([...moves.keys()].map(topicOfPartition));
   const logs = [...(await openPartitionLogs(to, topics, retry())).values()].flat();
   return new Map(
-    logs.map(({ what, end }) => [what, before.get(what) ?? { copied: copied.get(what) ?? 0, next: end }] as const),
+    logs.map(({ what, end }) => {
+      const reached = mirrored.get(what) ?? 0;
+      // In a partition that was added after its topic had moved, every record from the source is late.
+      const point = moved.has(topicOfPartition(what)) ? { copied: 0, next: 0 } : { copied: reached, next: end };
+      const move = moves.get(what) ?? toPartitionMove(point, { block: "never" });
+      return [what, { ...move, reached: Math.max(move.reached, reached), hasGroups: true }] as const;
+    }),
   );
 }

@@ -9,7 +9,6 @@ import type { Reporter } from "../../shared/runtime/reporter.ts";
 import type { MirrorClusterPair } from "./catchUp.ts";
 import { fetchMirroredOffsets, type MirrorWorkersClient } from "./connectorControl.ts";
 import type { CutoverPlan } from "./cutover.ts";
-import { hasCutoverDenyAcl, readAllAclBindings } from "./denyAcls.ts";
 import {
   mirroredGroupFilter,
   mirroredTopicFilter,
@@ -139,15 +138,6 @@ function isHeartbeat({ content }: FetchedRecord): boolean {
   const first = length < 4 ? length : key.readInt16BE(0);
   const isKey = first >= 0 && first + 4 <= length && first + 4 + key.readInt16BE(2 + first) === length;
   return isKey && readVarint(cursor) === 10 && content.readInt16BE(cursor.at) === 0;
-}
-
-/** Returns the topics that producers are blocked from on the source, because the topics have moved or are about to. */
-export async function listWriteDeniedTopics(
-  { from, retry }: FailoverContext,
-  topics: readonly string[],
-): Promise<string[]> {
-  const entries = (await readAllAclBindings(from, retry())) ?? [];
-  return topics.filter((name) => hasCutoverDenyAcl(entries, { resource: "topic", name }));
 }
 
 export const toMirrorClusterPair = (

@@ -110,7 +110,9 @@ export async function translateGroupOffsets(
   });
   await forEachConcurrently(wanted, FAILOVER_REQUEST_CONCURRENCY, async ([key, { source, copy, offset }]) => {
     const ended = copyEnds.get(source.what) ?? { copied: source.end, next: copy.end };
-    targetOffsets.set(key, await translateOffset(copy, source, offset, ended));
+    const translated = await translateOffset(copy, source, offset, ended);
+    const { end = 0, first = 0 } = clusters.reordered?.get(source.what) ?? {};
+    targetOffsets.set(key, offset < end ? Math.min(translated, first) : translated);
   });
   return entries.map(({ name, offsets }) => ({ name, offsets: toTargetOffsets(offsets, clusters, targetOffsets) }));
 }
@@ -135,13 +137,14 @@ export async function translateOffset(
   { copied, next: end }: MirrorProgress,
 ): Promise<number> {
   const next = await readFirstRecord(source, offset);
-  if (next === undefined) return end;
+  // The copy of a late record comes after records that clients have written to the target, which the group must read.
+  if (next === undefined || next.offset >= copied) return end;
   const targetOffset =
     (await findRecordOffset(next, source, copy)) ??
     (await findRecordNearOffset(next, copy, end - (copied - next.offset)));
   // The target has already deleted or compacted the record. Step back in time, because later records may have older
   // timestamps from another producer's clock.
-  return targetOffset ?? Math.min(end, (await copy.since(next.time - MAX_CLOCK_SKEW_MS)) ?? end);
+  return Math.min(end, targetOffset ?? (await copy.since(next.time - MAX_CLOCK_SKEW_MS)) ?? end);
 }
 
 function toTargetOffsets(

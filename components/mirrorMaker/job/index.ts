@@ -59,7 +59,8 @@ async function runForEachFlow(
 
 export const drStatusCommand = defineCliCommand<FlowFlags & { readonly note: boolean }>({
   name: "dr-status",
-  description: "Show the replication lag of each topic; exit code 2 unless all are in sync",
+  description:
+    "Show the replication lag of each topic; exit code 2 unless all are in sync and moved topics stay closed",
   flags: (command) =>
     addReportFlags(command).option(
       "--note",
@@ -118,7 +119,8 @@ export const drSwitchCommand = defineCliCommand<SwitchFlags>({
     const { selectFailoverFlow, parseReplicationFlows, sourceConnectorName } = await import("./flow.ts");
     const { withFailoverContext } = await import("./failoverContext.ts");
     const { runFailover } = await import("./failover.ts");
-    const { runSwitchover, undoSwitchover } = await import("./switch.ts");
+    const { runSwitchover } = await import("./switch.ts");
+    const { undoSwitchover } = await import("./undo.ts");
     const { runFailback } = await import("./failback.ts");
     const flow = selectFailoverFlow(
       parseReplicationFlows(readConnectorFolder(flags.connectors)),

@@ -2,6 +2,7 @@
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { DataLossReport } from "./dataLoss.ts";
 import type { FailoverContext } from "./failoverContext.ts";
+import type { LateRecords } from "./moves/lateRecords.ts";
 
 export const DRY_RUN_NOTICE = "nothing was changed. To take these steps, add --yes";
 
@@ -19,6 +20,11 @@ export interface MoveDetails extends Partial<DataLossReport> {
   readonly problems?: readonly string[];
   /** How long producers were blocked. */
   readonly pauseMs?: number;
+  /** The late records that a switchover has brought over, and those that the source still has. */
+  readonly broughtOver?: readonly LateRecords[];
+  readonly late?: readonly LateRecords[];
+  /** False if the source has no authorizer, or if something has deleted the DENY ACLs. */
+  readonly blockHolds?: boolean;
 }
 
 /** `from` and `to` give the direction of the normal replication, also in a failback. */

@@ -56,6 +56,9 @@ interface TrackedPartition extends PartitionWithLeader {
 
 const partitionLabel = ({ topic, partition }: TrackedPartition): string => `${topic}/${partition}`;
 
+/** Returns the topic of a partition such as `orders/0`. */
+export const topicOfPartition = (what: string): string => what.slice(0, what.lastIndexOf("/"));
+
 /** Opens the partitions of the topics with a few requests per broker. Topics that do not exist are left out. */
 export function openPartitionLogs(
   cluster: KafkaClusterClient,

@@ -1,22 +1,20 @@
 /** Implements `dr-status` and `dr-rehearse`, the commands that do not move any clients. */
 
-import { describeError } from "../../../kafka/client/retry.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { isClientAccessProblem, reportClientAccess } from "./clientAccess.ts";
 import { fetchMirrorConnectors, findFlowProblem, hasFlowSwitchedOver } from "./connectorControl.ts";
-import { renewCutoverPoints } from "./cutoverPoints.ts";
-import { isClusterReachable } from "./dataLoss.ts";
+import { isClusterReachable, LoginRejectedError } from "./dataLoss.ts";
 import {
   type FailoverContext,
   forwardCutoverPlan,
   listMirroredTopics,
   listUnmirroredTopics,
-  listWriteDeniedTopics,
   toMirrorClusterPair,
 } from "./failoverContext.ts";
-import { sourceConnectorName } from "./flow.ts";
+import { renewMoves } from "./moves/record.ts";
+import { reportMovedTopics } from "./moves/status.ts";
 import { openPartitionLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
 import { compareMirroredTopics, formatPartitionComparison } from "./rehearse.ts";
@@ -32,22 +30,8 @@ export async function reportMirrorStatus(
   const { flow, from, to, workers, retry, out } = failover;
   const found = await fetchMirrorConnectors(workers);
   const isStandby = flow.to === here && flow.prefix === "";
-  if (isStandby) await renewCutoverPoints(to, flow.from, retry());
-  if (hasFlowSwitchedOver(flow, found)) {
-    out.line(
-      `clients have moved from ${flow.from} to ${flow.to}, so nothing is replicated. To return, run \`${commandLine("dr failback <stack>")}\``,
-    );
-    // A lost cluster comes back with its listener open, and clients that still know its brokers would write to it.
-    const shouldCheckListeners =
-      failover.sharedHost &&
-      !note &&
-      !found.has(sourceConnectorName(flow.to, flow.from)) &&
-      (await isClusterReachable(from));
-    const steps = shouldCheckListeners ? await listenerClosingSteps(from, flow.from, retry()) : [];
-    for (const step of steps) out.error(`x ${step}`);
-    out.document({ from: flow.from, to: flow.to, state: "switched", outside: steps });
-    return steps.length > 0 ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
-  }
+  if (isStandby) await renewMoves(to, flow.from, retry());
+  if (hasFlowSwitchedOver(flow, found)) return reportSwitchedFlow(failover, note);
   if (!(await isClusterReachable(from))) {
     const clientAccess = note ? [] : await reportClientAccess(failover, here, () => Promise.resolve(false));
     out.error(
@@ -66,7 +50,10 @@ export async function reportMirrorStatus(
     await saveEndOffsetsSnapshot(to, encodeEndOffsetsAsGroup(flow.from, sources, copies, Date.now()), retry());
     if (failover.sharedHost) await raiseProducerIds(from, to, retry);
   }
-  if (note) return AGENT_EXIT_CODES.ok;
+  const moves = isStandby ? await reportMovedTopics(failover) : undefined;
+  const isSourceSafe = moves?.isSafe ?? true;
+  // A scheduled run that fails raises an alert. Lag has its own alert.
+  if (note) return isSourceSafe ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.drift;
   const problem = findFlowProblem(flow, found);
   if (problem !== undefined) out.error(`x ${problem}`);
   const rows = await readMirrorStatus(toMirrorClusterPair(failover, topics));
@@ -75,13 +62,6 @@ export async function reportMirrorStatus(
   for (const unmirroredTopic of unmirrored)
     (unmirroredTopic.isUnmeant ? out.error : out.line)(formatUnmirroredTopic(flow, unmirroredTopic));
   for (const line of await findRetentionMismatches(toMirrorClusterPair(failover, topics), flow)) out.line(line);
-  // A user that is only meant for replication may lack the permission to describe ACLs.
-  const notChecked = (error: unknown): string[] => {
-    out.line(`could not check whether producers are blocked at ${flow.from}: ${describeError(error)}`);
-    return [];
-  };
-  const moved = isStandby ? await listWriteDeniedTopics(failover, topics).catch(notChecked) : [];
-  if (moved.length > 0) out.line(`no longer written to at ${flow.from}: ${moved.join(", ")}`);
   const readiness =
     isStandby && failover.sharedHost
       ? await checkExternalClientReadiness(forwardCutoverPlan(failover, topics, 0))
@@ -106,11 +86,47 @@ export async function reportMirrorStatus(
     problem,
     outside: unready,
     clientAccess,
+    ...moves?.fields,
   });
   const canClientsMove = unready.length === 0 && !clientAccess.some(isClientAccessProblem);
-  return lagging.length === 0 && problem === undefined && !hasUnintended && canClientsMove
+  return lagging.length === 0 && problem === undefined && !hasUnintended && canClientsMove && isSourceSafe
     ? AGENT_EXIT_CODES.ok
     : AGENT_EXIT_CODES.drift;
+}
+
+/** Reports whether the source has got any records since the flow was stopped. */
+async function reportSwitchedFlow(failover: FailoverContext, isScheduled: boolean): Promise<AgentExitCode> {
+  const { flow, from, retry, out } = failover;
+  const document = { from: flow.from, to: flow.to, state: "switched", outside: [], complete: false };
+  out.line(
+    `clients have moved from ${flow.from} to ${flow.to}, so nothing is replicated. To return, run \`${commandLine("dr failback <stack>")}\``,
+  );
+  try {
+    // It is normal that the source is down, either because it was lost or because it is no longer needed.
+    if (!(await isClusterReachable(from))) {
+      out.line(`! ${flow.from} does not answer, so it was not checked for late records`);
+      out.document(document);
+      return AGENT_EXIT_CODES.ok;
+    }
+  } catch (error) {
+    if (!(error instanceof LoginRejectedError)) throw error;
+    out.error(`x could not check for late records, because ${error.message}`);
+    out.document(document);
+    return AGENT_EXIT_CODES.drift;
+  }
+  const { isSafe, isChecked, fields } = await reportMovedTopics(failover);
+  if (isScheduled) return isSafe ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.drift;
+  const staying = await listUnmirroredTopics(failover);
+  for (const topic of staying) (topic.isUnmeant ? out.error : out.line)(formatUnmirroredTopic(flow, topic));
+  const hasUnintended = staying.some(({ isUnmeant }) => isUnmeant);
+  const complete = isChecked && isSafe && !hasUnintended;
+  if (complete)
+    out.line(`complete: ${flow.to} has all records of ${pluralize(fields.moved.length, "topic")} at ${flow.from}`);
+  // A lost cluster comes back with its listener open, and clients that still know its brokers would write to it.
+  const steps = failover.sharedHost && isChecked ? await listenerClosingSteps(from, flow.from, retry()) : [];
+  for (const step of steps) out.error(`x ${step}`);
+  out.document({ ...document, outside: steps, complete, staying, ...fields });
+  return isSafe && !hasUnintended && steps.length === 0 ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.drift;
 }
 
 export async function reportFailoverRehearsal(

@@ -79,9 +79,12 @@ export async function readAdvertisedPorts(
 const formatBrokerIds = (listeners: readonly ExternalListener[]): string =>
   summarizeList(listeners.map(({ broker }) => String(broker)));
 
-/** Completes "deploy the stack". Without `--now`, a stack refuses this change outside its maintenance windows. */
+/**
+ * Completes "deploy the stack". A stack refuses this change outside its maintenance windows without `--now`, and an
+ * unattended stack refuses it without `--while-paused`, because the procedure has paused the stack.
+ */
 export const formatClosedSetting = (isClosed: boolean): string =>
-  `with externalAccess.closed=${isClosed}, using \`${commandLine("up <its stack> --now")}\``;
+  `with externalAccess.closed=${isClosed}, using \`${commandLine("up <its stack> --now --while-paused")}\``;
 
 function stepsToOpen(listeners: readonly ExternalListener[], name: string): string[] {
   const closed = listeners.filter(({ isClosed }) => isClosed);

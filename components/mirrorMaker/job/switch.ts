@@ -1,59 +1,39 @@
 /**
- * Implements the `dr-switch` command, which moves clients to the stack's own cluster. It covers a planned switchover
- * and its undo.
+ * Runs a planned switchover, which moves clients to the stack's own cluster. It moves the selected topics that have not
+ * moved yet, and repairs all those that have, so it can be repeated at any time.
  */
 
-import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import type { ConnectorInfo } from "../../connect/job/rest.ts";
 import { type ConfirmedEffectsOption, describeUnconfirmedEffects } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
-import { FAILOVER_REQUEST_CONCURRENCY } from "./catchUp.ts";
 import {
-  deleteConnectorAndOffsets,
+  excludedGroupMatcher,
   excludeMovedGroups,
   fetchMirrorConnectors,
-  fetchMirroredOffsets,
   findFlowProblem,
   hasFlowSwitchedOver,
-  isFlowStopped,
-  resumeMirrorFlow,
-  stopFlowPermanently,
-  toMirrorSourceOffsets,
 } from "./connectorControl.ts";
-import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyAclTargets } from "./cutover.ts";
-import { clearCutoverPoints, readCutoverPoints, saveCutoverPoints } from "./cutoverPoints.ts";
+import { type CutoverPlan, type CutoverResult, findCutoverBlockers, runCutover } from "./cutover.ts";
 import { isClusterReachable } from "./dataLoss.ts";
-import { hasCutoverDenyAcl, readAllAclBindings } from "./denyAcls.ts";
+import { readAllAclBindings } from "./denyAcls.ts";
 import {
   type FailoverContext,
   forwardCutoverPlan,
   listMirroredTopics,
   listUnmirroredTopics,
-  listWriteDeniedTopics,
-  toMirrorClusterPair,
 } from "./failoverContext.ts";
-import { sourceConnectorName } from "./flow.ts";
 import { readMirroredGroups } from "./groups.ts";
 import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
-import { openPartitionLogs } from "./partition.ts";
+import { saveMoves, toPartitionMove } from "./moves/record.ts";
+import { finishSwitchover, planRepair, restoreBlocks } from "./moves/repair.ts";
+import { checkSource } from "./moves/sourceCheck.ts";
+import { type MoveState, readMoveState } from "./moves/state.ts";
 import { raiseProducerIds } from "./producerIds.ts";
-import {
-  inferCutoverPoint,
-  type MirrorProgress,
-  readFirstRecord,
-  readLastRecord,
-  sourceHasNewestRecord,
-} from "./recordSearch.ts";
 import { findRetentionMismatches } from "./retention.ts";
-import {
-  checkExternalClientReadiness,
-  formatClosedSetting,
-  formatDnsInstruction,
-  listenerClosedMessage,
-  listenerOpeningSteps,
-} from "./sharedHost.ts";
+import { checkExternalClientReadiness, formatDnsInstruction, listenerClosedMessage } from "./sharedHost.ts";
 import {
   formatMirrorStatus,
   formatUnmirroredTopic,
@@ -67,54 +47,144 @@ export interface SwitchoverOptions extends ConfirmedEffectsOption {
   readonly topics?: string;
   /** Whether to carry out the plan instead of only printing it. */
   readonly yes: boolean;
-  /** The longest time that producers are blocked, in milliseconds. */
+  /** The longest time that producers are blocked, and the longest wait for late records, in milliseconds. */
   readonly within: number;
 }
+
+interface CutoverReview {
+  readonly groups: readonly string[];
+  readonly blockers: readonly string[];
+  readonly effects: readonly string[];
+  /** What the user must do before the clients can move. */
+  readonly steps: readonly string[];
+}
+
+const NO_CUTOVER: CutoverReview = { groups: [], blockers: [], effects: [], steps: [] };
 
 export function printDnsInstruction({ sharedHost, flow, out }: FailoverContext): void {
   if (sharedHost) out.line(formatDnsInstruction(sharedHost, flow.to, sharedHost.own));
 }
 
-export async function runSwitchover(
-  failover: FailoverContext,
-  { topics: chosen, yes, within, confirmed }: SwitchoverOptions,
-): Promise<AgentExitCode> {
-  const { flow, from, workers, sharedHost, retry, out } = failover;
+export async function runSwitchover(failover: FailoverContext, options: SwitchoverOptions): Promise<AgentExitCode> {
+  const { topics: chosen, yes, within, confirmed } = options;
+  const { flow, from, to, workers, sharedHost, retry, out } = failover;
   const found = await fetchMirrorConnectors(workers);
-  if (hasFlowSwitchedOver(flow, found)) {
-    out.line(
-      `the switchover from ${flow.from} to ${flow.to} is already done. To return, run \`${commandLine("dr failback <stack>")}\``,
-    );
-    printDnsInstruction(failover);
-    reportMove(failover, "nothing");
-    return AGENT_EXIT_CODES.ok;
-  }
+  const isSwitched = hasFlowSwitchedOver(flow, found);
   if (!(await isClusterReachable(from))) {
+    if (isSwitched) return reportAlreadyDone(failover, `, and ${flow.from} does not answer`);
     return refuseMove(failover, [
       `${flow.from} does not answer. If it is lost, \`${commandLine("dr failover <stack>")}\` continues with the replicated records`,
     ]);
   }
+  const acls = await readAllAclBindings(from, retry());
+  const state = await readMoveState(failover, acls);
+  if (state.isFailingBack)
+    return refuseMove(failover, [
+      `a failback to ${flow.from} has begun. To finish it, run \`${commandLine("dr failback <stack>")}\``,
+    ]);
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
-  const closed = await listWriteDeniedTopics(failover, topics);
-  const plan = {
-    ...forwardCutoverPlan(failover, topics, within),
-    ended: await earlierCutoverPoints(failover, closed),
-    keep: (ended: ReadonlyMap<string, MirrorProgress>) => saveCutoverPoints(failover.to, flow.from, ended, retry()),
-    leave: (names: readonly string[]) =>
-      excludeMovedGroups(flow, workers, (before) => [...before, ...names.map(toLiteralPattern)]),
+  const plan = planCutover(failover, state, topics, found, within);
+  const isLast = [...state.staying, ...state.unfinished].every((topic) => plan.topics.includes(topic));
+  const hasCutover = plan.topics.length > 0 || (isLast && !state.isEnded);
+  // An interrupted run may have stopped the flow without marking it, or may have resumed it for late records.
+  const mustStop = state.isEnded && (!isSwitched || Boolean(found.get(flow.source.name)?.tasks.length));
+  const check = await checkSource(failover, state, acls);
+  const repair = planRepair(failover, state, check);
+  if (!hasCutover && !mustStop && repair.lines.length === 0)
+    return reportAlreadyDone(failover, state.isEnded ? "" : ` for ${summarizeList(topics)}`);
+
+  const review = hasCutover ? await reviewCutover(failover, plan, isLast, yes) : NO_CUTOVER;
+  const { groups, steps } = review;
+  for (const line of repair.lines) out.line(line);
+  if (mustStop) out.line(`plan: replication from ${flow.from} stops`);
+  const effects = [...review.effects, ...repair.effects];
+  const needsFlow = !state.isEnded && (hasCutover || check.late.length > 0);
+  const problem = needsFlow ? findFlowProblem(flow, found) : undefined;
+  const blockers = [
+    ...(problem === undefined ? [] : [problem]),
+    ...review.blockers,
+    ...describeUnconfirmedEffects(effects, confirmed),
+  ];
+  if (blockers.length > 0) return refuseMove(failover, blockers);
+  // This also runs without --yes, while clients can still write, because closing a large gap takes minutes.
+  if (sharedHost && hasCutover) await raiseProducerIds(from, to, retry);
+  const acceptance = repair.acceptance === undefined ? [] : [repair.acceptance];
+  if (!yes) {
+    for (const step of steps) out.line(`before --yes: ${step}`);
+    out.line(DRY_RUN_NOTICE);
+    reportMove(failover, "planned", { topics, groups, steps, effects: [...effects, ...acceptance], late: check.late });
+    return AGENT_EXIT_CODES.ok;
+  }
+
+  // Start the record before any ACL is created, because it would otherwise be imported from this run's ACLs.
+  const notMoved = plan.topics.map((topic) => [`${topic}/0`, undefined] as const);
+  await saveMoves(to, flow.from, new Map([...notMoved, ...state.moves]), retry());
+  await restoreBlocks(failover, state, check);
+  const result = plan.topics.length > 0 ? await moveClients(failover, state, plan) : { ms: 0, wasBlockDeleted: false };
+  if (!result) {
+    if (sharedHost) out.error(listenerClosedMessage(flow.from));
+    return AGENT_EXIT_CODES.failed;
+  }
+  // A block can vanish between the plan and this run. That is no reason to refuse, but the user has not accepted it.
+  const isAccepted = acceptance.length > 0 && describeUnconfirmedEffects(acceptance, confirmed).length === 0;
+  const wasBlockDeleted = repair.wasBlockDeleted || result.wasBlockDeleted;
+  const block = isAccepted ? "unreliable" : wasBlockDeleted ? "restored" : "created";
+  const { hasRecordsLeft, ...details } = await finishSwitchover(failover, { within, block });
+  printDnsInstruction(failover);
+  reportMove(failover, "switched", { topics, groups, pauseMs: result.ms, ...details });
+  return hasRecordsLeft ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
+}
+
+function reportAlreadyDone(failover: FailoverContext, detail: string): AgentExitCode {
+  const { flow, out } = failover;
+  out.line(`the switchover from ${flow.from} to ${flow.to} is already done${detail}`);
+  printDnsInstruction(failover);
+  reportMove(failover, "nothing");
+  return AGENT_EXIT_CODES.ok;
+}
+
+/** Returns the plan for those of the selected topics whose producers or groups have not moved yet. */
+function planCutover(
+  failover: FailoverContext,
+  { partitions, moved, unfinished, staying }: MoveState,
+  selected: readonly string[],
+  connectors: ReadonlyMap<string, ConnectorInfo>,
+  within: number,
+): CutoverPlan {
+  const { flow, to, workers, retry } = failover;
+  const open = new Set([...staying, ...unfinished]);
+  const topics = new Set(selected.filter((topic) => open.has(topic)));
+  return {
+    ...forwardCutoverPlan(failover, [...topics], within),
+    moved: moved.filter((topic) => !open.has(topic)),
+    mayHaveMoved: excludedGroupMatcher(flow, connectors),
+    ended: new Map(partitions.filter(({ topic }) => topics.has(topic)).map(({ log, move }) => [log.what, move])),
+    keep: (points) => {
+      const moves = [...points].map(([what, point]) => [what, toPartitionMove(point, { hasGroups: false })] as const);
+      return saveMoves(to, flow.from, new Map(moves), retry());
+    },
+    leave: (names) => excludeMovedGroups(flow, workers, (before) => [...before, ...names.map(toLiteralPattern)]),
   };
+}
+
+/**
+ * Prints the plan of a cutover, and checks whether it can start.
+ * @param isLast whether all other topics have moved, so that this run stops the flow
+ */
+async function reviewCutover(
+  failover: FailoverContext,
+  plan: CutoverPlan,
+  isLast: boolean,
+  yes: boolean,
+): Promise<CutoverReview> {
+  const { flow, sharedHost, out } = failover;
+  const { topics, limit } = plan;
   const status = await readMirrorStatus(plan);
-  // A run that was interrupted during its last step has left the flow stopped.
-  const isEnding = closed.length === topics.length && isFlowStopped(flow, found);
-  const problem = isEnding ? undefined : findFlowProblem(flow, found);
-  const blockers = [...(problem === undefined ? [] : [problem]), ...(await findCutoverBlockers(plan))];
-  const { own: groups } = await readMirroredGroups(plan, plan.isCopiedGroup);
-  const others = (await listMirroredTopics(from, flow, retry())).filter((topic) => !topics.includes(topic));
-  // If all other topics have already moved, this run stops the flow.
-  const isLast = (await listWriteDeniedTopics(failover, others)).length === others.length;
+  const blockers = await findCutoverBlockers(plan);
+  const groups = (await readMirroredGroups(plan, plan.isCopiedGroup)).own.map(({ name }) => name);
   const unmirrored = isLast ? await listUnmirroredTopics(failover) : [];
   const unintended = unmirrored.filter(({ isUnmeant }) => isUnmeant).map(({ topic }) => topic);
-  if (unintended.length > 0 && !isEnding) blockers.push(unmirroredRecordsMessage(flow, unintended));
+  if (unintended.length > 0) blockers.push(unmirroredRecordsMessage(flow, unintended));
   const missing = status.filter(({ isMissing }) => isMissing).map(({ topic }) => topic);
   if (missing.length > 0) blockers.push(`${summarizeList(missing)}: no such topic at ${flow.to} yet`);
   const { problems = [], steps = [] } = sharedHost ? await checkExternalClientReadiness(plan) : {};
@@ -128,13 +198,14 @@ export async function runSwitchover(
   const mismatches = await findRetentionMismatches(plan, flow);
   for (const line of mismatches) out.line(line);
   out.line(`plan: switchover from ${flow.from} to ${flow.to}`);
-  out.line(`  1. ${flow.from} rejects writes to ${pluralize(topics.length, "topic")}: ${summarizeList(topics)}`);
   out.line(
-    `  2. producers continue at ${flow.to} once it has all records, or at ${flow.from} if that takes over ${within / 1000} s`,
+    `  1. ${flow.from} rejects writes to ${pluralize(topics.length, "topic")}: ${summarizeList(topics) || "none"}`,
   );
-  const names = groups.map(({ name }) => name);
-  const follow = names.length === 1 ? "follows" : "follow";
-  out.line(`  3. ${pluralize(names.length, "consumer group")} ${follow}: ${summarizeList(names) || "none"}`);
+  out.line(
+    `  2. producers continue at ${flow.to} once it has all records, or at ${flow.from} if that takes over ${limit / 1000} s`,
+  );
+  const follow = groups.length === 1 ? "follows" : "follow";
+  out.line(`  3. ${pluralize(groups.length, "consumer group")} ${follow}: ${summarizeList(groups) || "none"}`);
   if (sharedHost) out.line(`  4. external clients follow once the DNS record ${sharedHost.name} points to ${flow.to}`);
   for (const unmirroredTopic of unmirrored) out.line(formatUnmirroredTopic(flow, unmirroredTopic));
   // Consumer groups are not listed, because they come and go with normal traffic, and each keeps its position.
@@ -143,157 +214,20 @@ export async function runSwitchover(
     ...unmirrored.map(({ topic }) => `leave ${topic} behind at ${flow.from}`),
     ...mismatches.map((line) => `ignore the warning "${line.replace(/^! /, "")}"`),
   ];
-  blockers.push(...describeUnconfirmedEffects(effects, confirmed));
-  if (blockers.length > 0) return refuseMove(failover, blockers);
-  // This also runs without --yes, while clients can still write, because closing a large gap takes minutes.
-  if (sharedHost) await raiseProducerIds(from, failover.to, retry);
-  if (!yes) {
-    for (const step of steps) out.line(`before --yes: ${step}`);
-    out.line(DRY_RUN_NOTICE);
-    reportMove(failover, "planned", { topics, groups: names, steps, effects });
-    return AGENT_EXIT_CODES.ok;
-  }
+  return { groups, blockers, effects, steps };
+}
+
+/** Runs the cutover, and records that the groups have moved, so that no later run sets their offsets again. */
+async function moveClients(
+  { flow, to, retry, out }: FailoverContext,
+  { moves }: MoveState,
+  plan: CutoverPlan,
+): Promise<CutoverResult | undefined> {
   const result = await runCutover(plan, out);
-  if (!result) {
-    if (sharedHost) out.error(listenerClosedMessage(flow.from));
-    return AGENT_EXIT_CODES.failed;
-  }
-  await stopFlowIfAllSwitched(failover, topics);
-  printDnsInstruction(failover);
-  reportMove(failover, "switched", { topics, groups: names, pauseMs: result.ms });
-  return AGENT_EXIT_CODES.ok;
-}
-
-/**
- * Returns the cutover points of topics that moved earlier. An interrupted run may have blocked a topic without moving
- * it.
- */
-async function earlierCutoverPoints(
-  failover: FailoverContext,
-  closed: readonly string[],
-): Promise<ReadonlyMap<string, MirrorProgress>> {
-  const { flow, from, to, workers, retry } = failover;
-  if (closed.length === 0) return new Map();
-  const ended = await readCutoverPoints(to, flow.from, retry());
-  const copied = await fetchMirroredOffsets(flow, workers);
-  const copies = await openPartitionLogs(to, closed, retry());
-  const sources = [...(await openPartitionLogs(from, closed, retry()))];
-  const unknown = sources.flatMap(([topic, logs]) =>
-    logs.map((log) => ({ log, copy: copies.get(topic)?.[log.index] })),
+  if (!result) return undefined;
+  const finished = [...result.copyEnds].map(
+    ([what, point]) => [what, { ...(moves.get(what) ?? toPartitionMove(point)), hasGroups: true }] as const,
   );
-  // Earlier releases did not store cutover points, so infer the missing ones from the records.
-  await forEachConcurrently(unknown, FAILOVER_REQUEST_CONCURRENCY, async ({ log, copy }) => {
-    if (!copy || ended.has(log.what)) return;
-    const last = await readLastRecord(log);
-    if (last && last.offset < (copied.get(log.what) ?? 0))
-      ended.set(log.what, await inferCutoverPoint(log, copy, log.end));
-  });
-  return ended;
-}
-
-/** Stops the flow once producers can no longer write to any replicated topic on the source. */
-async function stopFlowIfAllSwitched(failover: FailoverContext, switched: readonly string[]): Promise<void> {
-  const { flow, from, workers, retry, out } = failover;
-  const all = await listMirroredTopics(from, flow, retry());
-  const closed = await listWriteDeniedTopics(failover, all);
-  const remaining = all.filter((name) => !switched.includes(name) && !closed.includes(name));
-  if (remaining.length > 0) {
-    out.line(`still written to at ${flow.from}, and still replicated: ${summarizeList(remaining)}`);
-    return;
-  }
-  await stopFlowPermanently(flow, workers);
-  out.line(`replication from ${flow.from} has stopped. To return, run \`${commandLine("dr failback <stack>")}\``);
-}
-
-/** Returns the topics that have moved in a partial switchover, or all selected topics otherwise. */
-async function listSwitchedTopics(failover: FailoverContext, chosen: string | undefined): Promise<string[]> {
-  const { flow, from, workers, retry } = failover;
-  const topics = await listMirroredTopics(from, flow, retry(), chosen);
-  if (chosen !== undefined || hasFlowSwitchedOver(flow, await fetchMirrorConnectors(workers))) return topics;
-  const closed = await listWriteDeniedTopics(failover, topics);
-  return closed.length > 0 ? closed : topics;
-}
-
-/**
- * Undoes a switchover so that clients continue on the source. This is possible only if nobody has written to the
- * target.
- */
-export async function undoSwitchover(
-  failover: FailoverContext,
-  { topics: chosen, yes, confirmed }: SwitchoverOptions,
-): Promise<AgentExitCode> {
-  const { flow, from, workers, copiers, retry, out } = failover;
-  const topics = await listSwitchedTopics(failover, chosen);
-  const clusters = toMirrorClusterPair(failover, topics);
-  // Open the target first, because records replicated between the two calls would otherwise look like direct writes.
-  const copies = await openPartitionLogs(clusters.to, topics.map(clusters.copyOf), retry());
-  const sources = await openPartitionLogs(from, topics, retry());
-  // This connector exists only if a failback did not finish.
-  const failbackName = sourceConnectorName(flow.to, flow.from);
-  const isFailbackUnfinished = (await fetchMirrorConnectors(workers)).has(failbackName);
-  const [ended, copied] = [await readCutoverPoints(clusters.to, flow.from, retry()), await clusters.noted()];
-  const written: string[] = [];
-  for (const [topic, logs] of sources)
-    for (const log of logs) {
-      const copy = copies.get(clusters.copyOf(topic))?.[log.index];
-      if (!copy) continue;
-      const next = isFailbackUnfinished ? undefined : ended.get(log.what)?.next;
-      const isWritten =
-        next === undefined
-          ? !(await sourceHasNewestRecord(log, copy, copied.get(log.what) ?? 0))
-          : (await readFirstRecord(copy, next)) !== undefined;
-      if (isWritten) written.push(log.what);
-    }
-  if (written.length > 0) {
-    return refuseMove(failover, [
-      `${flow.to} has records that ${flow.from} lacks, in ${summarizeList(written)}. To keep them, switch all topics over and then run \`${commandLine("dr failback <stack>")}\``,
-    ]);
-  }
-  out.line(`plan: producers and consumer groups of ${pluralize(topics.length, "topic")} continue at ${flow.from}`);
-  const effects = topics.map((topic) => `return the clients of ${topic} to ${flow.from}`);
-  const unconfirmed = describeUnconfirmedEffects(effects, confirmed);
-  if (unconfirmed.length > 0) return refuseMove(failover, unconfirmed);
-  if (!yes) {
-    out.line(DRY_RUN_NOTICE);
-    reportMove(failover, "planned", { topics, effects });
-    return AGENT_EXIT_CODES.ok;
-  }
-  const { all } = await readMirroredGroups(clusters, forwardCutoverPlan(failover, topics, 0).isCopiedGroup);
-  const groups = all.filter(({ offsets }) => topics.some((topic) => topic in offsets)).map(({ name }) => name);
-  // The two flows must never run at the same time, and neither may replicate the records that the other has written.
-  await deleteConnectorAndOffsets(failbackName, workers);
-  const now = await fetchMirrorConnectors(workers);
-  const positions = isFailbackUnfinished
-    ? [...(await openPartitionLogs(from, topics, retry()))].flatMap(([topic, logs]) =>
-        logs.flatMap(({ index, end }) =>
-          copies.get(clusters.copyOf(topic))?.[index]?.end === 0
-            ? []
-            : toMirrorSourceOffsets(flow.from, topic, index, end),
-        ),
-      )
-    : [];
-  await clearCutoverPoints(clusters.to, flow.from, topics, retry());
-  await removeDenyAcls(
-    from,
-    [...toDenyAclTargets("group", groups), ...toDenyAclTargets("topic", topics)],
-    copiers.from,
-    failover,
-  );
-  const entries = (await readAllAclBindings(from, retry())) ?? [];
-  const isMoved = (topic: string) => hasCutoverDenyAcl(entries, { resource: "topic", name: topic });
-  // A group that also reads topics from a separate switchover keeps its offsets on the target.
-  const returned = all.filter(({ name, offsets }) => groups.includes(name) && !Object.keys(offsets).some(isMoved));
-  const patterns = returned.map(({ name }) => toLiteralPattern(name));
-  await excludeMovedGroups(flow, workers, (before) => before.filter((pattern) => !patterns.includes(pattern)));
-  if (hasFlowSwitchedOver(flow, now) || isFlowStopped(flow, now)) await resumeMirrorFlow(flow, workers, positions);
-  out.line(`clients can continue at ${flow.from}`);
-  if (failover.sharedHost) {
-    out.line(
-      `if the DNS record has pointed to ${flow.to}, deploy its stack ${formatClosedSetting(true)}, and keep it closed until clients have left`,
-    );
-    for (const step of await listenerOpeningSteps(from, flow.from, retry())) out.line(step);
-    out.line(formatDnsInstruction(failover.sharedHost, flow.from));
-  }
-  reportMove(failover, "undone", { topics, groups });
-  return AGENT_EXIT_CODES.ok;
+  await saveMoves(to, flow.from, new Map(finished), retry());
+  return result;
 }

@@ -6,7 +6,7 @@ import { mirrorMakerConnectors } from "../../../components/mirrorMaker/flows.ts"
 import type { FailoverContext } from "../../../components/mirrorMaker/job/failoverContext.ts";
 import { parseReplicationFlows } from "../../../components/mirrorMaker/job/flow.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import { BATCH_FIELD_OFFSETS } from "../../../kafka/client/recordBatch.ts";
+import { BATCH_FIELD_OFFSETS, parseBatchRecords, parseRecordBatches } from "../../../kafka/client/recordBatch.ts";
 import { listenerProperties } from "../../../kafka/listeners.ts";
 import { buildListenerSets } from "../../../kafka/security/modes.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
@@ -34,15 +34,20 @@ interface Committing {
   }[];
 }
 
-const [BROKER, COORDINATOR_LOAD_IN_PROGRESS] = [4, 14];
+const [BROKER, COORDINATOR_LOAD_IN_PROGRESS, SECURITY_DISABLED] = [4, 14, 54];
 const BROKERS = [0, 1].map((nodeId) => ({ nodeId, host: `broker-${nodeId}`, port: 9092 }));
 
 /** A cluster whose topics have one partition each. */
 export class MemoryKafka {
   readonly topics = new Map<string, { records: Kept[]; end: number }>();
   readonly groups = new Map<string, Map<string, number>>();
-  /** The metadata that was committed with each offset, by group and topic. */
-  readonly #notes = new Map<string, string>();
+  /** The groups that have members. */
+  readonly busy = new Set<string>();
+  /** The metadata that was committed with each offset, keyed by the group, a space and the topic. */
+  readonly notes = new Map<string, string>();
+  hasAuthorizer = true;
+  /** The number of offsets after the end of each topic that only a reader of uncommitted records sees. */
+  uncommitted = 0;
   /** The configs of every topic. */
   configs: Readonly<Record<string, string>> = {};
   entries: Filter[] = [];
@@ -122,13 +127,14 @@ export class MemoryKafka {
         partitions: this.topics.has(name) ? [{ partitionIndex: 0, leaderId: 0 }] : [],
       })),
     }),
-    ListOffsets: (_broker, _replica: number, _level: number, asked: Asked[]) => ({
+    ListOffsets: (_broker, _replica: number, level: number, asked: Asked[]) => ({
       topics: asked.map(({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partitionIndex, timestamp }) => {
           const { records = [], end = 0 } = this.topics.get(name) ?? {};
           const since = records.find(({ time }) => time >= timestamp)?.offset ?? -1;
-          const offset = timestamp === -1n ? end : timestamp === -2n ? (records[0]?.offset ?? end) : since;
+          const latest = level === 0 ? end + this.uncommitted : end;
+          const offset = timestamp === -1n ? latest : timestamp === -2n ? (records[0]?.offset ?? end) : since;
           return { partitionIndex, errorCode: 0, offset: BigInt(offset) };
         }),
       })),
@@ -153,10 +159,16 @@ export class MemoryKafka {
         return { errorCode: COORDINATOR_LOAD_IN_PROGRESS, producerId: -1n };
       }
       this.producerIds[broker] = id % 1_000 === 999 ? -1 : id + 1;
-      return { errorCode: 0, producerId: BigInt(id) };
+      return { errorCode: 0, producerId: BigInt(id), producerEpoch: 0 };
+    },
+    AppendBatch: (_broker, { topic, batch }: { topic: string; batch: Buffer }) => {
+      for (const parsed of parseRecordBatches(batch))
+        for (const { time, content } of parseBatchRecords(parsed))
+          this.add(topic, { time, value: content.subarray(2, -1).toString() });
+      return { errorCode: 0, errorMessage: null };
     },
     DescribeAcls: (broker) => ({
-      errorCode: 0,
+      errorCode: this.hasAuthorizer ? 0 : SECURITY_DISABLED,
       resources: this.#entriesAt(broker).map((entry) => ({ ...entry, acls: [entry] })),
     }),
     CreateAcls: (_broker, made: Filter[]) => {
@@ -170,7 +182,10 @@ export class MemoryKafka {
     },
     ListGroups: (broker) => ({
       errorCode: 0,
-      groups: broker === 0 ? [...this.groups.keys()].map((groupId) => ({ groupId, groupState: "Empty" })) : [],
+      groups: (broker === 0 ? [...this.groups.keys()] : []).map((groupId) => ({
+        groupId,
+        groupState: this.busy.has(groupId) ? "Stable" : "Empty",
+      })),
     }),
     OffsetFetch: (_broker, asked: { groupId: string }[]) => ({
       groups: asked.map(({ groupId }) => ({
@@ -183,7 +198,7 @@ export class MemoryKafka {
               partitionIndex: 0,
               committedOffset: BigInt(offset),
               errorCode: 0,
-              metadata: this.#notes.get(`${groupId} ${name}`) ?? "",
+              metadata: this.notes.get(`${groupId} ${name}`) ?? "",
             },
           ],
         })),
@@ -194,7 +209,7 @@ export class MemoryKafka {
       for (const { name, partitions } of to)
         for (const { committedOffset, committedMetadata } of partitions) {
           this.commit(group, name, Number(committedOffset));
-          this.#notes.set(`${group} ${name}`, committedMetadata);
+          this.notes.set(`${group} ${name}`, committedMetadata);
         }
       return { topics: [] };
     },
@@ -226,7 +241,7 @@ function batchOf({ offset, time, value }: Kept, appendTime: boolean): Buffer {
   return batch;
 }
 
-/** In-memory Connect workers. Their connectors replicate all pending records before each request to the target. */
+/** In-memory Connect workers. Their connectors replicate all pending records before each request to the target or for their offsets. */
 export class MemoryWorkers {
   readonly found = new Map<string, { config: Record<string, string>; state: string; positions: Map<string, number> }>();
   /** How many more records the workers replicate. */
@@ -286,6 +301,7 @@ export class MemoryWorkers {
       this.found.set(name, { config, state: state.toUpperCase(), positions: new Map() });
     },
     offsets: (name: string) => {
+      this.copy();
       const offsets = [...this.#of(name).positions].map(([topic, next]): ConnectorSourceOffset => {
         return { partition: { topic, partition: 0 }, offset: { offset: next - 1 } };
       });

@@ -24,11 +24,15 @@ import { loadSettings } from "../../../stacks/settings/load.ts";
 import { pollUntil } from "../cluster/kube.ts";
 
 export interface MirrorWorker {
-  /** Runs one of the agent's disaster recovery commands, and passes each line to `heard` as soon as it is printed. */
+  /**
+   * Runs one of the agent's disaster recovery commands, and passes each line to `heard` as soon as it is printed.
+   * @param runCli the agent of an earlier release, if the command is not to run with the current code
+   */
   dr(
     role: string,
     args?: readonly string[],
     heard?: (line: string) => void,
+    runCli?: typeof runAgentCli,
   ): Promise<{ code: number; lines: string[] }>;
   pause(connector: string): Promise<void>;
   /** Returns the end of the worker's log. */
@@ -97,7 +101,12 @@ export async function startMirrorWorker(options: MirrorWorkerOptions): Promise<M
     stdio: ["ignore", file, file],
   });
   const url = `http://127.0.0.1:${port}`;
-  const agent = async (role: string, args: readonly string[], heard: (line: string) => void = () => undefined) => {
+  const agent = async (
+    role: string,
+    args: readonly string[],
+    heard: (line: string) => void = () => undefined,
+    runCli = runAgentCli,
+  ) => {
     const lines: string[] = [];
     const out = {
       write: (text: string) => {
@@ -108,7 +117,7 @@ export async function startMirrorWorker(options: MirrorWorkerOptions): Promise<M
       },
     };
     const common = ["--termination-log", join(folder, "last-words"), "--brokers", brokers];
-    const code = await runAgentCli([role, ...common, ...args], {}, { out, err: out });
+    const code = await runCli([role, ...common, ...args], {}, { out, err: out });
     return { code, lines };
   };
   const end = async (): Promise<void> => {
@@ -126,10 +135,10 @@ export async function startMirrorWorker(options: MirrorWorkerOptions): Promise<M
     throw new Error(`${lines.join("\n")}\n${said}`);
   }
   return {
-    dr: (role, args = [], heard) => {
+    dr: (role, args = [], heard, runCli) => {
       const isChange = role === "dr-switch";
       const login = ["--client-config", isChange ? changes : looks, ...(isChange ? ["--connectors-back", back] : [])];
-      return agent(role, ["--connectors", declared, "--url", url, "--here", "here", ...login, ...args], heard);
+      return agent(role, ["--connectors", declared, "--url", url, "--here", "here", ...login, ...args], heard, runCli);
     },
     pause: async (connector) => {
       const api = new ConnectRestClient(url);

@@ -6,7 +6,8 @@ import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts"
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
 import type { MoveDetails } from "../../../../components/mirrorMaker/job/moveReport.ts";
 import { endOffsetsGroupName } from "../../../../components/mirrorMaker/job/sourceEndOffsets.ts";
-import { runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { runSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { undoSwitchover } from "../../../../components/mirrorMaker/job/undo.ts";
 import {
   type ConfirmedEffectsOption,
   confirmedEffectsArgs,

@@ -5,7 +5,8 @@ import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts"
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
 import { PRODUCER_ID_MARGIN } from "../../../../components/mirrorMaker/job/producerIds.ts";
 import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
-import { runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { runSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { undoSwitchover } from "../../../../components/mirrorMaker/job/undo.ts";
 import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
 import { type MemoryKafka, mirroredClusters } from "../../../support/fakes/mirroredClusters.ts";
 
@@ -59,7 +60,10 @@ describe("moving clients through a shared DNS name", () => {
     assert.match(text(), /^before --yes: old still accepts external clients \(broker 0, 1\)/m);
     old.outside.closed = [1];
     assert.equal(await runSwitchover(scene, YES), AGENT_EXIT_CODES.refused);
-    assert.match(said.at(-1) ?? "", /\(broker 0\): deploy its stack with externalAccess\.closed=true.* up .* --now`/);
+    assert.match(
+      said.at(-1) ?? "",
+      /\(broker 0\): deploy its stack with externalAccess\.closed=true.* up .* --now --while-paused`/,
+    );
     assert.ok(old.isOpen("orders"));
     old.outside.closed = [0, 1];
     old.producerIds[1] = 30_500;
@@ -92,6 +96,7 @@ describe("moving clients through a shared DNS name", () => {
     };
     assert.equal(await runFailover(scene, YES), AGENT_EXIT_CODES.ok, text());
     assertAhead(here, 25_000 + 2 * PRODUCER_ID_MARGIN);
+    assert.match(text(), /^before you edit or delete an object of old, .* pause <its stack> --reason failover`/m);
     assert.equal(said.at(-1), RECORD);
     old.before = answering;
     assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.drift);
@@ -106,7 +111,7 @@ describe("moving clients through a shared DNS name", () => {
     assert.equal(await runFailback(scene, BACK), AGENT_EXIT_CODES.drift, text());
     assert.match(
       said.slice(-2).join("\n"),
-      /old rejects .*closed=false.*--now`\n.*eu still accepts .*closed=true.*--now`$/,
+      /old rejects .*closed=false.*--while-paused`\n.*eu still accepts .*closed=true.*--while-paused`$/,
     );
     assert.deepEqual(old.valuesOf("orders"), ["a", "b"]);
     assert.ok(here.isOpen("orders"));

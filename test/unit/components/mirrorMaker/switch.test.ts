@@ -10,7 +10,8 @@ import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts"
 import { openPartitionLogs } from "../../../../components/mirrorMaker/job/partition.ts";
 import { readLastRecord } from "../../../../components/mirrorMaker/job/recordSearch.ts";
 import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
-import { runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { runSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { undoSwitchover } from "../../../../components/mirrorMaker/job/undo.ts";
 import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { FETCH_BY_NAME_APIS } from "../../../../kafka/client/fetchByName.ts";
