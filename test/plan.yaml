@@ -37,6 +37,9 @@ clouds/manualEdits:
   class: rotation
   folders: [deploy/plan, stacks/apiServer, stacks/state]
   last: {passed: 5, seconds: 88, date: 2027-01-02, commit: "7443c870"}
+clouds/newCluster:
+  class: rotation
+  folders: [deploy/engine/context, cli/backup, stacks/ownership]
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
@@ -232,10 +235,22 @@ endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, cli/disasterRecovery]
   last: {passed: 3, seconds: 161, date: 2027-01-02, commit: "ee350b3e"}
+endurance/changeOverDeletedAcls:
+  class: rotation
+  folders: [components/mirrorMaker/job]
+endurance/changeOverNoAuthorizer:
+  class: rotation
+  folders: [components/mirrorMaker/job]
+endurance/changeOverReleased:
+  class: rotation
+  folders: [components/mirrorMaker/job]
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
   last: {passed: 3, seconds: 99, date: 2027-01-01, commit: 99db4a97}
+endurance/changeOverZooKeeper:
+  class: rotation
+  folders: [components/mirrorMaker/job]
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]

@@ -69,9 +69,13 @@ export function describeApiError(error: unknown): string {
   return getErrorMessage(cause instanceof DOMException && cause.cause instanceof Error ? cause.cause : cause);
 }
 
-function isTransient(error: unknown): boolean {
+const isTransient = (error: unknown): boolean =>
+  isApiUnavailable(error) || (error instanceof ApiException && error.code === 429);
+
+/** Whether a request has failed because the API server is down or out of reach, and not because of the client's login. */
+export function isApiUnavailable(error: unknown): boolean {
   if (error instanceof ApiTimeoutError) return true;
-  if (error instanceof ApiException) return error.code === 429 || error.code >= 500 || isNotFoundFromProxy(error);
+  if (error instanceof ApiException) return error.code >= 500 || isNotFoundFromProxy(error);
   const { code } = (error as { cause?: { code?: unknown } }).cause ?? {};
   return typeof code === "string" && !CERTIFICATE_ERROR.test(code);
 }

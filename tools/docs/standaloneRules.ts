@@ -21,7 +21,7 @@ export const EXISTING_OBJECT_RULES = [
   ),
   error(
     "stack-not-in-cluster",
-    "For `destroy` and `refresh`, the cluster must contain the stack's objects, unless you pass `--cluster-is-gone`. A deployment only warns.",
+    "For `destroy` and `refresh`, the cluster must contain the stack's objects, unless you pass `--cluster-is-gone`. `up --refresh` and `backup recover` must not leave a cluster that may still run the brokers. Other deployments only warn.",
   ),
   error(
     "cluster-not-identified",

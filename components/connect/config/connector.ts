@@ -30,6 +30,9 @@ export const MANAGED_CONNECTOR_MARKER_KEY = "kafka-platform.declared";
  */
 export const SWITCHED_OVER_CONNECTOR_KEY = "kafka-platform.switched";
 
+/** The config key that makes MirrorMaker copy topic configs in addition to records. */
+export const SYNC_CONFIGS_KEY = "sync.topic.configs.enabled";
+
 /**
  * The config key that lists patterns of the groups that a mirror must skip because they have moved to its target
  * cluster. A deployment preserves it.

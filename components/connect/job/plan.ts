@@ -5,6 +5,7 @@ import {
   MANAGED_CONNECTOR_MARKER_KEY,
   MOVED_GROUPS_CONNECTOR_KEY,
   SWITCHED_OVER_CONNECTOR_KEY,
+  SYNC_CONFIGS_KEY,
 } from "../config/connector.ts";
 import { withMovedGroupsExcluded } from "../config/patternLists.ts";
 import type { ConnectorInfo } from "./rest.ts";
@@ -38,12 +39,16 @@ export function planConnectors(
     // Keep a switched-over connector stopped, or it would mirror back the records that come from the cluster that
     // clients have moved to.
     const switched = isConnectorSwitchedOver(existing);
+    // A switched-over connector runs only to copy late records, and must not overwrite the target's topic configs then.
+    const copiesLateRecords =
+      switched && existing?.state !== "STOPPED" && existing?.config[SYNC_CONFIGS_KEY] === "false";
     const configWithExclusions = withMovedGroupsExcluded(config, existing?.config[MOVED_GROUPS_CONNECTOR_KEY]);
     const wanted = {
       ...configWithExclusions,
       name,
       [MANAGED_CONNECTOR_MARKER_KEY]: "true",
       ...(switched ? { [SWITCHED_OVER_CONNECTOR_KEY]: "true" } : {}),
+      ...(copiesLateRecords ? { [SYNC_CONFIGS_KEY]: "false" } : {}),
     };
     if (existing === undefined) return [{ kind: "create", name, config: wanted, state }];
     const isPaused = /PAUSED|STOPPED/.test(existing.state);

@@ -10,6 +10,7 @@ import {
   type ConnectorSpec,
   MOVED_GROUPS_CONNECTOR_KEY,
   SWITCHED_OVER_CONNECTOR_KEY,
+  SYNC_CONFIGS_KEY,
 } from "../../connect/config/connector.ts";
 import { joinPatternList, splitPatternList, withMovedGroupsExcluded } from "../../connect/config/patternLists.ts";
 import { isConnectorSwitchedOver } from "../../connect/job/plan.ts";
@@ -23,7 +24,6 @@ export interface MirrorWorkersClient {
 }
 
 const POLL_INTERVAL_MS = 250;
-const SYNC_CONFIGS_KEY = "sync.topic.configs.enabled";
 
 export const fetchMirrorConnectors = ({ api, retry }: MirrorWorkersClient): Promise<Map<string, ConnectorInfo>> =>
   retryUntilDeadline("the workers", retry(), () => api.connectors());
@@ -91,6 +91,22 @@ export async function resumeRecordsOnly(
     await callWorkers(workers, `the update of connector ${name}`, (api) => api.put(name, config));
   }
   await callWorkers(workers, `start of ${name}`, (api) => api.change(name, "resume"));
+}
+
+/**
+ * Stops the connector that copies records, and sets some of its offsets.
+ * @param resumes whether the connector runs afterwards
+ */
+export async function moveSourceConnector(
+  { source: { name } }: ReplicationFlow,
+  workers: MirrorWorkersClient,
+  offsets: readonly ConnectorSourceOffset[],
+  resumes: boolean,
+): Promise<void> {
+  await callWorkers(workers, `stop of ${name}`, (api) => api.change(name, "stop"));
+  await waitUntilStopped(name, workers);
+  await callWorkers(workers, `offsets of ${name}`, (api) => api.setOffsets(name, offsets));
+  if (resumes) await callWorkers(workers, `start of ${name}`, (api) => api.change(name, "resume"));
 }
 
 /**

@@ -15,7 +15,6 @@ import {
 import {
   commitTranslatedOffsets,
   readMirroredGroups,
-  restrictOffsetsToTopics,
   translateGroupOffsets,
   waitForConsumersToDrain,
 } from "./groups.ts";
@@ -188,18 +187,17 @@ async function moveGroups(plan: CutoverPlan, copyEnds: CutoverResult["copyEnds"]
     plan,
   );
   // An interrupted run may have set some offsets, and their groups may have continued on the target since.
-  const closing = new Set(listClosingTopics(plan));
   const { busy } = await readMirroredGroups({ ...plan, from: to }, isCopiedGroup);
-  const wanted = translatedGroups.map((group) =>
-    busy.has(group.name) ? restrictOffsetsToTopics(group, closing) : group,
-  );
   // The offsets of any other group are replaced even if they are past the cutover point. MirrorMaker may have set them
   // to the copy of a late record, which would skip the records that clients have written before it.
-  const problems = await commitTranslatedOffsets(wanted, plan, (group) =>
-    (plan.mayHaveMoved?.(group) ?? true) ? undefined : new Map(),
+  const problems = await commitTranslatedOffsets(translatedGroups, plan, (group) =>
+    busy.has(group) || (plan.mayHaveMoved?.(group) ?? true) ? undefined : new Map(),
   );
   for (const problem of problems) out.error(`x ${problem}`);
-  if (problems.length > 0) throw new Error("the offsets of some groups were not set. Run the same command again");
+  if (problems.length > 0)
+    throw new Error(
+      `the offsets of some groups were not set. Stop their consumers at ${names.to}, and run the same command again`,
+    );
   const staying = own.filter(({ name }) => !readsMovedOnly(name)).map(({ name }) => name);
   out.line(`${pluralize(own.length, "consumer group")} can continue at ${names.to}, each at its next record`);
   if (staying.length > 0)

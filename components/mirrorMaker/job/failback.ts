@@ -39,6 +39,7 @@ import { selectTopicsByPatterns } from "./flow.ts";
 import { readMirroredGroups } from "./groups.ts";
 import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
 import { copyBackAroundLateRecords } from "./moves/directWrites.ts";
+import { importEarlierFailback } from "./moves/earlierReleases.ts";
 import { type FailbackProgress, forgetMoves, type PartitionMove, saveMoves, toPartitionMove } from "./moves/record.ts";
 import { type MoveState, readMoveState } from "./moves/state.ts";
 import { openPartitionLogs, type PartitionLog } from "./partition.ts";
@@ -87,13 +88,12 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     return refuseMove(failover, [`${flow.from} does not answer`]);
   }
   const found = await fetchMirrorConnectors(workers);
-  const state = await readMoveState(failover, await readAllAclBindings(old, retry()));
-  const ended = new Map(
+  const [oldAcls, localAcls = []] = [await readAllAclBindings(old, retry()), await readAllAclBindings(here, retry())];
+  const state = await readMoveState(failover, oldAcls);
+  const storedPoints = new Map(
     [...state.moves].flatMap(([what, { failback }]) => (failback?.point ? [[what, failback.point] as const] : [])),
   );
-  // If an interrupted run has returned the producers, only the groups and the forward flow are left.
-  const hasReturned = ended.size > 0;
-  if (!hasFlowSwitchedOver(flow, found) && !hasReturned) {
+  if (!hasFlowSwitchedOver(flow, found) && storedPoints.size === 0) {
     const code = refuseMove(failover, [
       `the switchover from ${flow.from} is not complete. Run \`${commandLine("dr switchover <stack>")}\` to move the other topics, or \`${commandLine("dr switchover <stack> --undo")}\` to return the topics that nobody has written to at ${flow.to}`,
     ]);
@@ -102,7 +102,12 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   }
   const { topics, own } = await selectFailbackTopics(failover, options.topics);
   const connector = withExcludedTopics(options.connector, own);
-  const change = { ...failbackCutoverPlan(failover, connector, topics, within), ended };
+  const back = failbackCutoverPlan(failover, connector, topics, within);
+  const isRecorded = [...state.moves.values()].some(({ failback }) => failback);
+  const ended = isRecorded ? storedPoints : await importEarlierFailback(back, { from: localAcls, to: oldAcls ?? [] });
+  // If an interrupted run has returned the producers, only the groups and the forward flow are left.
+  const hasReturned = ended.size > 0;
+  const change = { ...back, ended };
   const running = found.get(connector.name);
   const isCopyingBack = running !== undefined && running.state !== "STOPPED";
   const forks = await findForks(failover, state, topics, await change.noted(), isCopyingBack);
@@ -133,10 +138,12 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     reportMove(failover, "planned", { topics, effects });
     return AGENT_EXIT_CODES.ok;
   }
-  const moves = new Map(forks.map(({ log, move }) => [log.what, move]));
+  const moves = new Map<string, PartitionFork["move"]>(
+    forks.map(({ log, move }) => [log.what, { ...move, failback: { ...move.failback, point: ended.get(log.what) } }]),
+  );
+  // From here on, new records at the original cluster must not be mistaken for late records.
+  await saveMoves(here, flow.from, new Map([...state.moves, ...moves]), retry());
   if (!hasReturned) {
-    // From here on, new records at the original cluster must not be mistaken for late records.
-    await saveMoves(here, flow.from, new Map([...state.moves, ...moves]), retry());
     // If the connector is already running, an earlier run created it, and it continues from its committed offsets.
     if (findFlowProblem({ ...flow, source: connector }, found) !== undefined) {
       if (!(await canWriteTopics(old, topics, retry())))

@@ -34,6 +34,8 @@ export interface PartitionLog {
   /** The topic and partition, such as `orders/0`. */
   readonly what: string;
   readonly index: number;
+  /** The topic's id, which changes if the topic is created again. Some clusters with ZooKeeper have none. */
+  readonly topicId?: string | undefined;
   /** `start` is the first retained offset, and `end` is the offset after the last committed record. */
   readonly start: number;
   readonly end: number;
@@ -46,6 +48,7 @@ export interface PartitionLog {
 }
 
 const OFFSET_OUT_OF_RANGE = 1;
+const NO_TOPIC_ID = "00000000-0000-0000-0000-000000000000";
 /** Fetches start small and then grow, because most callers need only one or two records. */
 const [INITIAL_FETCH_BYTES, MAX_FETCH_BYTES] = [64 * 1024, 4 * 2 ** 20];
 
@@ -68,7 +71,11 @@ export function openPartitionLogs(
   return retryUntilDeadline("offsets of topics", retry, async () => {
     const logs = new Map<string, PartitionLog[]>();
     if (names.length === 0) return logs;
-    const places = partitionsFromMetadata(await fetchExistingTopicMetadata(cluster, names));
+    const metadata = await fetchExistingTopicMetadata(cluster, names);
+    const places = partitionsFromMetadata(metadata);
+    const ids = new Map(
+      metadata.topics.flatMap(({ name, topicId }) => (topicId === NO_TOPIC_ID ? [] : [[name, topicId]])),
+    );
     const [starts, ends, all] = await Promise.all([
       fetchOffsetsAtTime(cluster, places, EARLIEST_TIMESTAMP, "uncommitted"),
       fetchOffsetsAtTime(cluster, places, LATEST_TIMESTAMP, "committed"),
@@ -81,6 +88,7 @@ export function openPartitionLogs(
       topicLogs.push({
         what: partitionLabel(place),
         index: place.partition,
+        topicId: ids.get(place.topic),
         start,
         end,
         isOpen: (all.get(place) ?? 0) > end,

@@ -15,6 +15,7 @@ import {
   fetchMirrorConnectors,
   findFlowProblem,
   hasFlowSwitchedOver,
+  isFlowStopped,
 } from "./connectorControl.ts";
 import { type CutoverPlan, type CutoverResult, findCutoverBlockers, runCutover } from "./cutover.ts";
 import { isClusterReachable } from "./dataLoss.ts";
@@ -27,7 +28,8 @@ import {
 } from "./failoverContext.ts";
 import { readMirroredGroups } from "./groups.ts";
 import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
-import { saveMoves, toPartitionMove } from "./moves/record.ts";
+import { adoptReplacedLogs } from "./moves/lateRecords.ts";
+import { type MoveRecord, saveMoves, toPartitionMove } from "./moves/record.ts";
 import { finishSwitchover, planRepair, restoreBlocks } from "./moves/repair.ts";
 import { checkSource } from "./moves/sourceCheck.ts";
 import { type MoveState, readMoveState } from "./moves/state.ts";
@@ -98,7 +100,9 @@ export async function runSwitchover(failover: FailoverContext, options: Switchov
   for (const line of repair.lines) out.line(line);
   if (mustStop) out.line(`plan: replication from ${flow.from} stops`);
   const effects = [...review.effects, ...repair.effects];
-  const needsFlow = !state.isEnded && (hasCutover || check.late.length > 0);
+  // A run that was interrupted while it corrected the connector's offsets has left the connector stopped.
+  const resumesFlow = isFlowStopped(flow, found) && state.partitions.some(({ isReplaced }) => isReplaced);
+  const needsFlow = !state.isEnded && !resumesFlow && (hasCutover || check.late.length > 0);
   const problem = needsFlow ? findFlowProblem(flow, found) : undefined;
   const blockers = [
     ...(problem === undefined ? [] : [problem]),
@@ -116,11 +120,12 @@ export async function runSwitchover(failover: FailoverContext, options: Switchov
     return AGENT_EXIT_CODES.ok;
   }
 
+  const moves = await adoptReplacedLogs(failover, state);
   // Start the record before any ACL is created, because it would otherwise be imported from this run's ACLs.
   const notMoved = plan.topics.map((topic) => [`${topic}/0`, undefined] as const);
-  await saveMoves(to, flow.from, new Map([...notMoved, ...state.moves]), retry());
+  await saveMoves(to, flow.from, new Map([...notMoved, ...moves]), retry());
   await restoreBlocks(failover, state, check);
-  const result = plan.topics.length > 0 ? await moveClients(failover, state, plan) : { ms: 0, wasBlockDeleted: false };
+  const result = plan.topics.length > 0 ? await moveClients(failover, moves, plan) : { ms: 0, wasBlockDeleted: false };
   if (!result) {
     if (sharedHost) out.error(listenerClosedMessage(flow.from));
     return AGENT_EXIT_CODES.failed;
@@ -220,7 +225,7 @@ async function reviewCutover(
 /** Runs the cutover, and records that the groups have moved, so that no later run sets their offsets again. */
 async function moveClients(
   { flow, to, retry, out }: FailoverContext,
-  { moves }: MoveState,
+  moves: MoveRecord,
   plan: CutoverPlan,
 ): Promise<CutoverResult | undefined> {
   const result = await runCutover(plan, out);

@@ -4,13 +4,12 @@
  * cluster, and either fail or create nothing in the new cluster.
  */
 import { basename } from "node:path";
-import { ApiException } from "@kubernetes/client-node";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { createKubernetesClient, type KubernetesClientOptions } from "../../../stacks/apiServer/client.ts";
-import { isInlineKubeconfig, type KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
-import { describeApiError, ignoreStatus } from "../../../stacks/apiServer/retry.ts";
+import { isInlineKubeconfig, type KubeconfigSource, loadKubeconfig } from "../../../stacks/apiServer/kubeconfig.ts";
+import { describeApiError, ignoreStatus, isApiUnavailable } from "../../../stacks/apiServer/retry.ts";
 import {
   extractFootprint,
   type Footprint,
@@ -144,6 +143,7 @@ async function findReasonToStay(
   { previous, canRedirect }: ContextChange,
   selected: Verdict,
 ): Promise<string | undefined> {
+  if (!isInKubeconfig(previous)) return undefined;
   try {
     const { verdict, hasReadyBroker } = await inspectCluster(previous, footprint, PREVIOUS_CLUSTER_REQUESTS);
     if (hasReadyBroker) return "the stack's brokers still run in the previous cluster";
@@ -151,9 +151,18 @@ async function findReasonToStay(
       ? "the stack has a fixed kubeconfig, so the refresh would find its objects in the previous cluster"
       : undefined;
   } catch (error) {
-    // An expired login is no sign of a lost cluster.
-    const isRejected = error instanceof ApiException && [401, 403].includes(error.code);
-    return isRejected ? `the previous cluster may still run the brokers (${describeApiError(error)})` : undefined;
+    // An expired login or certificate is no sign of a lost cluster.
+    return isApiUnavailable(error)
+      ? undefined
+      : `the previous cluster may still run the brokers (${describeApiError(error)})`;
+  }
+}
+
+function isInKubeconfig(access: KubeconfigSource): boolean {
+  try {
+    return loadKubeconfig(access).getCurrentCluster() !== null;
+  } catch {
+    return false;
   }
 }
 

@@ -1,4 +1,5 @@
 /** Two in-memory clusters with MirrorMaker between them, which the steps of a failover can query and change. */
+import { randomUUID } from "node:crypto";
 import { crc32c } from "@platformatic/kafka";
 import { RecordBatchWriter } from "../../../components/backup/job/archive/batchWriter.ts";
 import type { ConnectorInfo, ConnectorSourceOffset, ConnectRestClient } from "../../../components/connect/job/rest.ts";
@@ -34,12 +35,14 @@ interface Committing {
   }[];
 }
 
-const [BROKER, COORDINATOR_LOAD_IN_PROGRESS, SECURITY_DISABLED] = [4, 14, 54];
+const [BROKER, COORDINATOR_LOAD_IN_PROGRESS, UNKNOWN_MEMBER_ID, SECURITY_DISABLED] = [4, 14, 25, 54];
 const BROKERS = [0, 1].map((nodeId) => ({ nodeId, host: `broker-${nodeId}`, port: 9092 }));
 
 /** A cluster whose topics have one partition each. */
 export class MemoryKafka {
   readonly topics = new Map<string, { records: Kept[]; end: number }>();
+  /** The ids of the topics that were created again. Every other topic has its name as its id. */
+  readonly #topicIds = new Map<string, string>();
   readonly groups = new Map<string, Map<string, number>>();
   /** The groups that have members. */
   readonly busy = new Set<string>();
@@ -79,6 +82,12 @@ export class MemoryKafka {
     this.topics.set(topic, found);
     found.records.push({ ...record, ...(this.appendTime ? { time: Date.now() } : {}), offset: found.end });
     found.end += 1;
+  }
+
+  /** Deletes a topic, and creates it again without records. */
+  recreate(topic: string): void {
+    this.topics.set(topic, { records: [], end: 0 });
+    this.#topicIds.set(topic, randomUUID());
   }
 
   /** Removes the records with this value and keeps the offsets of the others, as compaction and retention do. */
@@ -122,6 +131,7 @@ export class MemoryKafka {
       brokers: BROKERS,
       topics: (names ?? [...this.topics.keys()]).map((name) => ({
         name,
+        topicId: this.#topicIds.get(name) ?? name,
         errorCode: this.topics.has(name) ? 0 : 3,
         topicAuthorizedOperations: -1,
         partitions: this.topics.has(name) ? [{ partitionIndex: 0, leaderId: 0 }] : [],
@@ -206,6 +216,8 @@ export class MemoryKafka {
     }),
     FindCoordinator: () => ({ coordinators: [{ errorCode: 0, ...BROKERS[0] }] }),
     OffsetCommit: (_broker, group: string, _generation: number, _member: string, _instance: null, to: Committing[]) => {
+      const rejected = [{ partitionIndex: 0, errorCode: UNKNOWN_MEMBER_ID }];
+      if (this.busy.has(group)) return { topics: to.map(({ name }) => ({ name, partitions: rejected })) };
       for (const { name, partitions } of to)
         for (const { committedOffset, committedMetadata } of partitions) {
           this.commit(group, name, Number(committedOffset));

@@ -8,11 +8,18 @@ import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
 import type { ConnectorInfo } from "../../../connect/job/rest.ts";
 import { FAILOVER_REQUEST_CONCURRENCY } from "../catchUp.ts";
 import { excludedGroupMatcher, fetchMirroredOffsets, hasFlowSwitchedOver } from "../connectorControl.ts";
+import type { CutoverPlan } from "../cutover.ts";
 import { type AclBinding, listTopicsWithCutoverAcls } from "../denyAcls.ts";
 import { type FailoverContext, forwardCutoverPlan } from "../failoverContext.ts";
 import { readMirroredGroups } from "../groups.ts";
 import { openPartitionLogs, topicOfPartition } from "../partition.ts";
-import { hasDirectWritesOnTarget, inferCutoverPoint, readLastRecord } from "../recordSearch.ts";
+import {
+  findRecordOffset,
+  hasDirectWritesOnTarget,
+  inferCutoverPoint,
+  type MirrorProgress,
+  readLastRecord,
+} from "../recordSearch.ts";
 import { type MoveRecord, toPartitionMove } from "./record.ts";
 
 export interface EarlierEvidence {
@@ -49,7 +56,7 @@ export async function importEarlierMoves(
   await forEachConcurrently(sources, FAILOVER_REQUEST_CONCURRENCY, async ([topic, logs]) => {
     const pairs = logs.flatMap((log) => {
       const copy = copies.get(topic)?.[log.index];
-      return copy ? [{ log, copy, copied: Math.min(log.end, mirrored.get(log.what) ?? 0) }] : [];
+      return copy ? [{ log, copy, copied: Math.min(log.end, mirrored.get(log.what) ?? log.start) }] : [];
     });
     let [isCaughtUp, isWritten] = [true, false];
     for (const { log, copy, copied } of pairs) {
@@ -67,4 +74,32 @@ export async function importEarlierMoves(
       { ...move, hasGroups: isSwitched || !ofOtherGroups.has(topicOfPartition(what)) },
     ]),
   );
+}
+
+/**
+ * Reconstructs the cutover points of a failback in which an earlier release has already returned the producers. That is
+ * so if only the original cluster accepts writes, and if it has all records.
+ * @param back the plan of the failback, whose source is the stack's own cluster
+ * @returns no points if the producers have not returned
+ */
+export async function importEarlierFailback(
+  back: CutoverPlan,
+  acls: { readonly from: readonly AclBinding[]; readonly to: readonly AclBinding[] },
+): Promise<Map<string, MirrorProgress>> {
+  const { from, to, topics, retry } = back;
+  const points = new Map<string, MirrorProgress>();
+  const isClosed = listTopicsWithCutoverAcls(acls.from, topics).length === topics.length;
+  if (!isClosed || listTopicsWithCutoverAcls(acls.to, topics).length > 0) return points;
+  const [copies, mirrored] = [await openPartitionLogs(to, topics, retry()), await back.noted()];
+  const logs = [...(await openPartitionLogs(from, topics, retry())).values()].flat();
+  await forEachConcurrently(logs, FAILOVER_REQUEST_CONCURRENCY, async (log) => {
+    const [copy, last] = [copies.get(topicOfPartition(log.what))?.[log.index], await readLastRecord(log)];
+    if (!copy) return;
+    const isCopied =
+      last === undefined ||
+      last.offset < (mirrored.get(log.what) ?? 0) ||
+      (await findRecordOffset(last, log, copy)) !== undefined;
+    if (isCopied) points.set(log.what, await inferCutoverPoint(log, copy, log.end));
+  });
+  return points.size === logs.length ? points : new Map();
 }

@@ -7,17 +7,21 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
 import { groupBy } from "../../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../../kafka/values/messageText.ts";
+import type { ConnectorSourceOffset } from "../../../connect/job/rest.ts";
 import { FAILOVER_REQUEST_CONCURRENCY } from "../catchUp.ts";
 import {
   fetchMirrorConnectors,
   fetchMirroredOffsets,
   findFlowProblem,
+  moveSourceConnector,
   resumeRecordsOnly,
   toMirrorSourceOffsets,
 } from "../connectorControl.ts";
 import type { FailoverContext } from "../failoverContext.ts";
+import type { ReplicationFlow } from "../flow.ts";
 import type { PartitionLog } from "../partition.ts";
-import { readLastRecord } from "../recordSearch.ts";
+import { readFirstRecord, readLastRecord } from "../recordSearch.ts";
+import type { MoveRecord } from "./record.ts";
 import type { MovedPartition, MoveState } from "./state.ts";
 
 export interface LateRecords {
@@ -58,6 +62,35 @@ export async function countLateRecords(
 export const sumLateRecords = (late: readonly LateRecords[]): number =>
   late.reduce((sum, { records }) => sum + records, 0);
 
+/** Returns the offsets with which the connector continues at the first record that the target lacks. */
+const toConnectorOffsets = (
+  { from }: ReplicationFlow,
+  partitions: readonly MovedPartition[],
+): ConnectorSourceOffset[] =>
+  partitions.flatMap(({ topic, log, mirrored }) =>
+    mirrored > 0
+      ? toMirrorSourceOffsets(from, topic, log.index, mirrored)
+      : toMirrorSourceOffsets(from, topic, log.index, 1).map((entry) => ({ ...entry, offset: null })),
+  );
+
+/**
+ * Corrects the connector's offsets for the logs that the source has replaced.
+ * @returns the record in which these logs no longer count as replaced, which the caller must save
+ */
+export async function adoptReplacedLogs(
+  { flow, workers }: FailoverContext,
+  { moves, partitions, isEnded }: MoveState,
+): Promise<MoveRecord> {
+  const replaced = partitions.filter(({ isReplaced }) => isReplaced);
+  if (replaced.length > 0) await moveSourceConnector(flow, workers, toConnectorOffsets(flow, replaced), !isEnded);
+  const adopted = replaced.map(({ log, move }) => [log.what, { ...move, topicId: log.topicId }] as const);
+  return new Map([...moves, ...adopted]);
+}
+
+/** Returns the first offset after the copied records that still has a record, or else the end of the log. */
+export const findFirstMissingOffset = async ({ log, mirrored }: MovedPartition): Promise<number> =>
+  log.end > mirrored ? ((await readFirstRecord(log, mirrored))?.offset ?? log.end) : mirrored;
+
 /**
  * Waits until MirrorMaker has copied the late records that the source had when the state was read, or until the
  * deadline. If the flow has ended, it is resumed for this, and the caller must stop it again.
@@ -75,17 +108,10 @@ export async function mirrorLateRecords(
   });
   if (lastOffsets.size === 0) return;
   if (isEnded) {
-    // The connector's offsets are behind the record if its last commit failed, or if someone has reset them. They are
-    // ahead if the source's topic was created again.
+    // The connector's offsets are behind the record if its last commit failed, or if someone has reset them.
     const committed = await fetchMirroredOffsets(flow, workers);
-    const corrections = partitions
-      .filter(({ log, mirrored }) => (committed.get(log.what) ?? 0) !== mirrored)
-      .flatMap(({ topic, log, mirrored }) =>
-        mirrored > 0
-          ? toMirrorSourceOffsets(flow.from, topic, log.index, mirrored)
-          : toMirrorSourceOffsets(flow.from, topic, log.index, 1).map((entry) => ({ ...entry, offset: null })),
-      );
-    await resumeRecordsOnly(flow, workers, corrections);
+    const behind = partitions.filter(({ log, mirrored }) => (committed.get(log.what) ?? 0) !== mirrored);
+    await resumeRecordsOnly(flow, workers, toConnectorOffsets(flow, behind));
   }
   out.progress(`waiting for the late records of ${summarizeList([...lastOffsets.keys()])}`);
   for (;;) {

@@ -4,7 +4,9 @@
  * because each cluster deletes and compacts independently.
  *
  * The record consists of the committed offsets of a group without consumers. It therefore outlasts the connectors and
- * the deployments, and is part of every backup.
+ * the deployments, and is part of every backup. Brokers expire an offset a week after its last commit, so the status
+ * keeps a copy in a second group, which counts only where the first group has no entry. A renewal in the same group
+ * could overwrite what another command has just saved.
  */
 
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -32,7 +34,7 @@ export interface FailbackProgress {
   /** The target offset after the last late record. It is set once the failback has copied the records before it. */
   readonly lateEnd?: number;
   /** The cutover point in the opposite direction. It is set once the producers have returned. */
-  readonly point?: MirrorProgress;
+  readonly point?: MirrorProgress | undefined;
 }
 
 /** The cutover point of a partition, after which clients write directly to the target, and what has happened since. */
@@ -42,6 +44,8 @@ export interface PartitionMove extends MirrorProgress {
    * late records, which the target has between the records that clients wrote to it.
    */
   readonly reached: number;
+  /** The id of the source's topic, to which the source offsets belong. A failover cannot read it. */
+  readonly topicId?: string | undefined;
   /** Whether the offsets of all groups that read the topic have been set on the target. */
   readonly hasGroups: boolean;
   readonly block: BlockHistory;
@@ -61,6 +65,7 @@ export interface StoredMoves {
 const NOT_MOVED = "{}";
 
 const recordGroupName = (from: string): string => `${endOffsetsGroupName(from)}.ended`;
+const copyGroupName = (from: string): string => `${endOffsetsGroupName(from)}.renewed`;
 
 export const toPartitionMove = (
   { copied, next }: MirrorProgress,
@@ -93,15 +98,16 @@ async function readEntries(
   retry: RetryOptions,
 ): Promise<(readonly [string, CommittedOffset])[]> {
   const { entries } = await retryUntilDeadline("committed offsets", retry, () => readConsumerGroups(cluster));
-  const { offsets = {} } = entries.find(({ name }) => name === recordGroupName(from)) ?? {};
-  return Object.entries(offsets).flatMap(([topic, partitions]) =>
-    Object.entries(partitions).map(([index, entry]) => [`${topic}/${index}`, entry] as const),
-  );
+  const entriesOf = (group: string): (readonly [string, CommittedOffset])[] =>
+    Object.entries(entries.find(({ name }) => name === group)?.offsets ?? {}).flatMap(([topic, partitions]) =>
+      Object.entries(partitions).map(([index, entry]) => [`${topic}/${index}`, entry] as const),
+    );
+  return [...new Map([...entriesOf(copyGroupName(from)), ...entriesOf(recordGroupName(from))])];
 }
 
 async function commitEntries(
   cluster: KafkaClusterClient,
-  from: string,
+  name: string,
   entries: readonly (readonly [string, CommittedOffset])[],
   retry: RetryOptions,
 ): Promise<void> {
@@ -113,7 +119,7 @@ async function commitEntries(
     partitions[what.slice(topic.length + 1)] = entry;
     byTopic.set(topic, partitions);
   }
-  const group: ConsumerGroupOffsets = { name: recordGroupName(from), offsets: Object.fromEntries(byTopic) };
+  const group: ConsumerGroupOffsets = { name, offsets: Object.fromEntries(byTopic) };
   const errors = await retryUntilDeadline("the record of the move to be saved", retry, () =>
     commitConsumerGroupOffsets(cluster, group),
   );
@@ -148,7 +154,7 @@ export async function saveMoves(
   const metadata = await retryUntilDeadline("topics", retry, () => fetchExistingTopicMetadata(cluster, topics));
   const existing = new Set(partitionsFromMetadata(metadata).map(({ topic, partition }) => `${topic}/${partition}`));
   const entries = [...moves].flatMap(([what, move]) => (existing.has(what) ? [[what, encodeMove(move)] as const] : []));
-  await commitEntries(cluster, from, entries, retry);
+  await commitEntries(cluster, recordGroupName(from), entries, retry);
 }
 
 /**
@@ -165,12 +171,10 @@ export async function forgetMoves(
   const entries = (await readEntries(cluster, from, retry))
     .filter(([what]) => chosen?.has(topicOfPartition(what)) ?? true)
     .map(([what]) => [what, encodeMove(undefined)] as const);
-  await commitEntries(cluster, from, entries, retry);
+  await commitEntries(cluster, recordGroupName(from), entries, retry);
 }
 
-/** Commits the record again, because brokers expire each offset a week after its last commit. */
+/** Commits the copy of the record again, so that it does not expire. */
 export async function renewMoves(cluster: KafkaClusterClient, from: string, retry: RetryOptions): Promise<void> {
-  // Leave the other entries alone, because a switchover may be filling them at this moment.
-  const entries = (await readEntries(cluster, from, retry)).filter(([, entry]) => decodeMove(entry) !== undefined);
-  await commitEntries(cluster, from, entries, retry);
+  await commitEntries(cluster, copyGroupName(from), await readEntries(cluster, from, retry), retry);
 }

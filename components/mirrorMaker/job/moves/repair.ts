@@ -3,24 +3,33 @@
  * their late records over. It never sets the offsets of a group.
  */
 
+import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
 import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { toLiteralPattern } from "../../filters.ts";
+import { FAILOVER_REQUEST_CONCURRENCY } from "../catchUp.ts";
 import { excludeMovedGroups, stopFlowPermanently } from "../connectorControl.ts";
 import { blockClients, type DenyAclTarget, readAllAclBindings } from "../denyAcls.ts";
 import type { FailoverContext } from "../failoverContext.ts";
-import { countLateRecords, type LateRecords, mirrorLateRecords, sumLateRecords } from "./lateRecords.ts";
+import {
+  countLateRecords,
+  findFirstMissingOffset,
+  type LateRecords,
+  mirrorLateRecords,
+  sumLateRecords,
+} from "./lateRecords.ts";
 import { type BlockHistory, saveMoves } from "./record.ts";
 import {
   checkSource,
+  describeExpiredRecords,
   formatDenyAclTargets,
-  formatExpiredRecords,
   formatLateRecords,
   isBlockUnreliable,
+  listExpiredPartitions,
   repairCommand,
   type SourceCheck,
 } from "./sourceCheck.ts";
-import { type MoveState, readMoveState } from "./state.ts";
+import { type MovedPartition, type MoveState, readMoveState } from "./state.ts";
 
 export interface RepairPlan {
   readonly lines: readonly string[];
@@ -37,7 +46,11 @@ function listDeletedBlocks({ partitions }: MoveState, unblocked: readonly DenyAc
   return partitions.flatMap(({ topic, move: { block } }) => (open.has(topic) && block !== "never" ? [block] : []));
 }
 
-export function planRepair({ flow }: FailoverContext, state: MoveState, { late, unblocked }: SourceCheck): RepairPlan {
+export function planRepair(
+  { flow }: FailoverContext,
+  state: MoveState,
+  { late, expired, unblocked }: SourceCheck,
+): RepairPlan {
   const histories = listDeletedBlocks(state, unblocked);
   const isRepeated = histories.includes("restored") && !isBlockUnreliable(state);
   const lateTopics = summarizeList(late.map(({ topic, records }) => `${topic} (${records})`));
@@ -54,9 +67,13 @@ export function planRepair({ flow }: FailoverContext, state: MoveState, { late, 
             `plan: bring ${pluralize(sumLateRecords(late), "late record")} over, after the newer records at ${flow.to}: ${lateTopics}`,
           ]
         : []),
+      ...(expired.length > 0 ? [`plan: accept that ${describeExpiredRecords(flow, expired)}`] : []),
     ],
-    // A flow that is still running copies the late records in any case.
-    effects: state.isEnded ? late.map(({ topic }) => `append the late records of ${topic} at ${flow.to}`) : [],
+    effects: [
+      // A flow that is still running copies the late records in any case.
+      ...(state.isEnded ? late.map(({ topic }) => `append the late records of ${topic} at ${flow.to}`) : []),
+      ...expired.map((what) => `give up the deleted late records of ${what}`),
+    ],
     wasBlockDeleted: histories.length > 0,
     acceptance: isRepeated ? `stop relying on the block at ${flow.from}` : undefined,
   };
@@ -91,6 +108,19 @@ export interface RepairResult {
   readonly hasRecordsLeft: boolean;
 }
 
+/**
+ * Advances each entry past the copied records. It also skips transaction markers, which would look like lost records once
+ * retention has deleted them, and the deleted records whose loss the user has accepted.
+ */
+async function advanceMoves(partitions: readonly MovedPartition[]): Promise<MovedPartition[]> {
+  const advanced = [...partitions];
+  await forEachConcurrently(partitions.entries(), FAILOVER_REQUEST_CONCURRENCY, async ([index, partition]) => {
+    const reached = await findFirstMissingOffset(partition);
+    advanced[index] = { ...partition, mirrored: reached, move: { ...partition.move, reached } };
+  });
+  return advanced;
+}
+
 /** Brings late records over, stops the flow if every topic has moved, and checks the source a last time. */
 export async function finishSwitchover(
   failover: FailoverContext,
@@ -99,7 +129,8 @@ export async function finishSwitchover(
   const { flow, from, to, workers, copiers, retry, out } = failover;
   const before = await readMoveState(failover, undefined);
   const remaining = [...before.staying, ...before.unfinished];
-  for (const line of formatExpiredRecords(flow, before)) out.line(line);
+  const expired = listExpiredPartitions(before.partitions);
+  if (expired.length > 0) out.line(`! ${describeExpiredRecords(flow, expired)}`);
   await mirrorLateRecords(failover, before, Date.now() + within);
   if (remaining.length === 0) await stopFlowPermanently(flow, workers);
 
@@ -107,7 +138,7 @@ export async function finishSwitchover(
   // A topic that the target has only just got is not in the record yet, so count from the earlier state.
   const counted = copied.partitions.map((one) => ({ ...one, move: before.moves.get(one.log.what) ?? one.move }));
   const broughtOver = await countLateRecords(counted, ({ mirrored }) => mirrored);
-  const partitions = copied.partitions.map((one) => ({ ...one, move: { ...one.move, reached: one.mirrored } }));
+  const partitions = await advanceMoves(copied.partitions);
   const state = { ...copied, partitions };
   const acls = await readAllAclBindings(from, retry());
   const check = await checkSource(failover, state, acls);

@@ -16,6 +16,8 @@ import type { MovedPartition, MoveState } from "./state.ts";
 
 export interface SourceCheck {
   readonly late: readonly LateRecords[];
+  /** The partitions in which the source's retention has deleted late records before they could be copied. */
+  readonly expired: readonly string[];
   /** The topics and groups that have moved, but that the source does not block although it has an authorizer. */
   readonly unblocked: readonly DenyAclTarget[];
   /** The partitions with an open transaction, which hides all later records from MirrorMaker. */
@@ -32,7 +34,7 @@ export async function checkSource(
   { partitions, moved, unfinished }: MoveState,
   acls: readonly AclBinding[] | undefined,
 ): Promise<SourceCheck> {
-  if (moved.length === 0) return { late: [], unblocked: [], open: [], groups: [], active: [] };
+  if (moved.length === 0) return { late: [], expired: [], unblocked: [], open: [], groups: [], active: [] };
   const finished = new Set(moved.filter((topic) => !unfinished.includes(topic)));
   const plan = forwardCutoverPlan(failover, [...finished], 0);
   const { all, own, busy } = await readMirroredGroups(plan, plan.isCopiedGroup);
@@ -44,6 +46,7 @@ export async function checkSource(
   const targets = [...toDenyAclTargets("topic", moved), ...toDenyAclTargets("group", gone)];
   return {
     late: await countLateRecords(partitions),
+    expired: listExpiredPartitions(partitions),
     unblocked: acls ? findUnblockedTargets(acls, targets) : [],
     open: await findOpenTransactions(failover, partitions),
     groups: [...groups],
@@ -85,11 +88,8 @@ export const formatLateRecords = ({ from }: ReplicationFlow, { late, open }: Sou
     : []),
 ];
 
-/** Returns a warning if the source's retention has deleted late records before they could be copied. */
-export function formatExpiredRecords({ from }: ReplicationFlow, { partitions }: MoveState): string[] {
-  // A transaction marker after the last copied record takes up one offset.
-  const expired = partitions.filter(({ log, mirrored }) => log.start > mirrored + 1).map(({ log }) => log.what);
-  return expired.length > 0
-    ? [`! ${from} has already deleted records of ${summarizeList(expired)} that were never copied`]
-    : [];
-}
+export const listExpiredPartitions = (partitions: readonly MovedPartition[]): string[] =>
+  partitions.filter(({ log, mirrored }) => log.start > mirrored).map(({ log }) => log.what);
+
+export const describeExpiredRecords = ({ from }: ReplicationFlow, expired: readonly string[]): string =>
+  `${from} has already deleted records of ${summarizeList(expired)} that were never copied`;

@@ -6,9 +6,9 @@ import type { AclBinding } from "../denyAcls.ts";
 import { type FailoverContext, listMirroredTopics, toMirrorClusterPair } from "../failoverContext.ts";
 import { sourceConnectorName } from "../flow.ts";
 import { openPartitionLogs, type PartitionLog, topicOfPartition } from "../partition.ts";
-import { findRecordOffset, readLastRecord } from "../recordSearch.ts";
 import { importEarlierMoves } from "./earlierReleases.ts";
 import { type MoveRecord, type PartitionMove, readStoredMoves, toPartitionMove } from "./record.ts";
+import { fitMoveToLog, isLogReplaced } from "./replacedLogs.ts";
 
 export interface MovedPartition {
   readonly topic: string;
@@ -17,6 +17,8 @@ export interface MovedPartition {
   readonly move: PartitionMove;
   /** The first source offset that the target lacks. It is past `move.reached` if the flow has copied late records. */
   readonly mirrored: number;
+  /** Whether the partition was created again or has lost its end, so that the connector's offset means nothing. */
+  readonly isReplaced: boolean;
 }
 
 export interface MoveState {
@@ -68,10 +70,11 @@ export async function readMoveState(
       const [committed, entry] = [offsets?.get(log.what) ?? 0, record.get(log.what)];
       // If the source has got a partition or a topic since the move, all its records are late.
       const reached = recorded.has(topic) ? 0 : committed;
-      const move = entry
-        ? await fitMoveToLog(failover, entry, log)
-        : toPartitionMove({ copied: 0, next: 0 }, { reached, block: "never" });
-      partitions.push({ topic, log, move, mirrored: move.failback ? move.reached : Math.max(move.reached, committed) });
+      const known = entry ?? toPartitionMove({ copied: 0, next: 0 }, { reached, block: "never" });
+      const isReplaced = isLogReplaced(known, log);
+      const move = isReplaced ? await fitMoveToLog(failover, known, log) : { ...known, topicId: log.topicId };
+      const mirrored = isReplaced || move.failback ? move.reached : Math.max(move.reached, committed);
+      partitions.push({ topic, log, move, mirrored, isReplaced });
     }
   return {
     moves: new Map([...record, ...partitions.map(({ log, move }) => [log.what, move] as const)]),
@@ -83,20 +86,4 @@ export async function readMoveState(
     isFailingBack:
       connectors.has(sourceConnectorName(flow.to, flow.from)) || [...record.values()].some(({ failback }) => failback),
   };
-}
-
-/** Corrects an entry if the source's partition has become shorter than the record says. */
-async function fitMoveToLog(
-  { to, retry }: FailoverContext,
-  move: PartitionMove,
-  log: PartitionLog,
-): Promise<PartitionMove> {
-  if (log.end >= move.reached || log.isOpen) return move;
-  const topic = topicOfPartition(log.what);
-  const [last, copies] = [await readLastRecord(log), await openPartitionLogs(to, [topic], retry())];
-  const copy = copies.get(topic)?.[log.index];
-  // A crash may have cut off the end of the log. Otherwise the topic was created again, so all its records are late.
-  const isTruncated = last && copy && (await findRecordOffset(last, log, copy)) !== undefined;
-  const reached = isTruncated ? log.end : 0;
-  return { ...move, copied: Math.min(move.copied, reached), reached };
 }

@@ -8,8 +8,8 @@ import type { FailoverContext } from "../failoverContext.ts";
 import { type LateRecords, sumLateRecords } from "./lateRecords.ts";
 import {
   checkSource,
+  describeExpiredRecords,
   formatDenyAclTargets,
-  formatExpiredRecords,
   formatLateRecords,
   isBlockUnreliable,
   repairCommand,
@@ -17,7 +17,7 @@ import {
 import { readMoveState } from "./state.ts";
 
 export interface MovedTopicsStatus {
-  /** False if the user must act, because the source has late records or is not blocked. */
+  /** False if the user must act, because the source has late records or is not blocked, or a move is unfinished. */
   readonly isSafe: boolean;
   /** Whether the source was compared with the record, which is impossible during a failback. */
   readonly isChecked: boolean;
@@ -25,6 +25,7 @@ export interface MovedTopicsStatus {
   readonly fields: {
     readonly moved: readonly string[];
     readonly late: readonly LateRecords[];
+    readonly expired: readonly string[];
     readonly unblocked: readonly DenyAclTarget[];
   };
 }
@@ -39,17 +40,22 @@ export async function reportMovedTopics(failover: FailoverContext): Promise<Move
   const state = await readMoveState(failover, acls);
   const { moved, unfinished, isEnded } = state;
   if (state.isFailingBack) {
-    const line = `a failback to ${flow.from} has begun. To finish it, run \`${commandLine("dr failback <stack>")}\``;
-    out.line(`! ${line}`);
-    return { isSafe: isEnded, isChecked: false, fields: { moved, late: [], unblocked: [] } };
+    out.error(
+      `x a failback to ${flow.from} has begun, so ${flow.from} was not checked for late records. To finish the failback, run \`${commandLine("dr failback <stack>")}\``,
+    );
+    return { isSafe: false, isChecked: false, fields: { moved, late: [], expired: [], unblocked: [] } };
   }
   const check = await checkSource(failover, state, acls);
-  const { late, unblocked, active } = check;
+  const { late, expired, unblocked, active } = check;
   const quiet = moved.filter((name) => !late.some(({ topic }) => topic === name));
   if (quiet.length > 0 && !isEnded) out.line(`no longer written to at ${flow.from}: ${quiet.join(", ")}`);
 
   const problems = formatLateRecords(flow, check);
-  const warnings = formatExpiredRecords(flow, state);
+  const warnings: string[] = [];
+  if (expired.length > 0)
+    problems.push(
+      `x ${describeExpiredRecords(flow, expired)}. Send them again from their application, and then confirm the loss with ${repairCommand(state)}`,
+    );
   if (aclProblem !== undefined) {
     const line = `could not check whether producers are blocked at ${flow.from}: ${aclProblem}`;
     if (moved.length > 0) problems.push(`x ${line}`);
@@ -73,5 +79,5 @@ export async function reportMovedTopics(failover: FailoverContext): Promise<Move
     );
   for (const line of warnings) out.line(line);
   for (const line of problems) out.error(line);
-  return { isSafe: problems.length === 0, isChecked: true, fields: { moved, late, unblocked } };
+  return { isSafe: problems.length === 0, isChecked: true, fields: { moved, late, expired, unblocked } };
 }

@@ -8,6 +8,7 @@ import {
   parseConnector,
   renderConnector,
   SWITCHED_OVER_CONNECTOR_KEY,
+  SYNC_CONFIGS_KEY,
 } from "../../../../components/connect/config/connector.ts";
 import { reconcileConnectors } from "../../../../components/connect/job/connectors.ts";
 import { ConnectRestClient } from "../../../../components/connect/job/rest.ts";
@@ -344,6 +345,14 @@ describe("the agent's connectors command", () => {
       [found?.state, found?.config["topics"], found?.config[SWITCHED_OVER_CONNECTOR_KEY]],
       ["STOPPED", "stock", "true"],
     );
+  });
+
+  it("does not let a switched-over connector sync topic configs while it copies late records", async () => {
+    await run(connector("a"));
+    const marks = { [SWITCHED_OVER_CONNECTOR_KEY]: "true", [SYNC_CONFIGS_KEY]: "false" };
+    connect.connectors.set("a", { state: "RUNNING", config: { ...connect.connectors.get("a")?.config, ...marks } });
+    await run(connector("a", { config: { "connector.class": "Mirror", [SYNC_CONFIGS_KEY]: "true" } }));
+    assert.partialDeepStrictEqual(connect.connectors.get("a")?.config, { "connector.class": "Mirror", ...marks });
   });
 
   it("restarts a failed task, and reports the cause if the task keeps failing", async () => {

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { MOVED_GROUPS_CONNECTOR_KEY } from "../../../../components/connect/config/connector.ts";
 import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
+import { renewMoves } from "../../../../components/mirrorMaker/job/moves/record.ts";
 import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
 import { runSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
 import { undoSwitchover } from "../../../../components/mirrorMaker/job/undo.ts";
@@ -83,15 +84,49 @@ describe("the record of a move", () => {
     await status(OK);
   });
 
-  it("is renewed by the scheduled status, so that its offsets do not expire", async () => {
-    const { here, switchover, status } = await setUp();
-    await switchover(OK);
-    const committed: unknown[] = [];
-    here.before = (name, about) => {
-      if (name === "OffsetCommit") committed.push(about);
+  it("fails a second run until a group that was started too early has its offsets", async () => {
+    const { here, workers, switchover, offsetHere } = await setUp();
+    workers.before = () => {
+      throw new Error("cut off");
     };
+    await assert.rejects(switchover(OK), /cut off/);
+    workers.before = () => undefined;
+    here.commit("shop", "orders", 0);
+    here.busy.add("shop");
+    await assert.rejects(switchover(OK), /Stop their consumers at eu, and run the same command again/);
+    here.busy.clear();
+    await switchover(OK);
+    assert.equal(offsetHere(), 1);
+  });
+
+  it("outlasts the expiry of its offsets, because the scheduled status renews a copy", async () => {
+    const { old, here, switchover, status } = await setUp();
+    await switchover(OK, { topics: "orders" });
     await status(OK, true);
-    assert.deepEqual(committed, [RECORD]);
+    here.groups.delete(RECORD);
+    old.entries = [];
+    assert.match(await status(DRIFT), /^x old does not block the clients of topic orders/m);
+  });
+
+  it("is not restored by a renewal that has read it before an undo", async () => {
+    const { here, scene, switchover, status, undo } = await setUp();
+    await switchover(OK, { topics: "orders" });
+    const undone = Promise.withResolvers<void>();
+    const call = scene.to.call.bind(scene.to) as (...args: unknown[]) => Promise<unknown>;
+    const waiting = Promise.withResolvers<void>();
+    const slowCall = async (...args: unknown[]) => {
+      if (args[1] === "OffsetCommit") {
+        waiting.resolve();
+        await undone.promise;
+      }
+      return call(...args);
+    };
+    const renewal = renewMoves({ ...here.cluster, call: slowCall as typeof scene.to.call }, "old", scene.retry());
+    await waiting.promise;
+    await undo(OK);
+    undone.resolve();
+    await renewal;
+    assert.doesNotMatch(await status(OK), /no longer written to/);
   });
 
   it("shows that the last topic has moved even if the source has no authorizer", async () => {
@@ -123,6 +158,26 @@ describe("the record of a move", () => {
       await failback(OK);
       assert.deepEqual(old.valuesOf("orders"), ["a", "b", "c"]);
     });
+
+  it("continues a failback in which an earlier release has returned the clients", async () => {
+    const { old, here, workers, switchover, status, failback } = await setUp();
+    await switchover(OK);
+    here.write("orders", "c");
+    here.commit("shop", "orders", 2);
+    workers.before = (change) => {
+      if (change === `stop ${BACK.name}`) throw new Error("cut off");
+    };
+    await assert.rejects(failback(OK), /cut off/);
+    workers.before = () => undefined;
+    here.notes.set(`${RECORD} orders`, "2").set(`${RECORD} stock`, "1");
+    old.write("orders", "d", "e");
+    old.commit("shop", "orders", 4);
+    assert.match(await status(DRIFT, true), /^x a failback to old has begun/m);
+    await failback(OK);
+    assert.equal(old.groups.get("shop")?.get("orders"), 4);
+    await status(OK);
+    for (const kafka of [old, here]) assert.deepEqual(kafka.valuesOf("orders"), ["a", "b", "c", "d", "e"]);
+  });
 
   it("does not take the DENY ACLs of an interrupted run for a move", async () => {
     const { old, here, switchover, status } = await setUp();
@@ -234,6 +289,68 @@ describe("late records", () => {
     assert.match(await status(DRIFT), /^x orders {2}1 late record.*^x refunds {2}1 late record/ms);
     assert.match(await switchover(OK), /^brought 2 late records over/m);
     assert.deepEqual([here.valuesOf("orders"), here.valuesOf("refunds")], [["a", "b", "new"], ["r"]]);
+    await status(OK);
+  });
+
+  for (const topics of [undefined, "orders"])
+    it(`include all records of a recreated topic that has outgrown the previous one${topics ? ", while other topics are still replicated" : ""}`, async () => {
+      const { old, here, switchover, status } = await setUp();
+      await switchover(OK, { topics });
+      old.recreate("orders");
+      old.write("orders", "n1", "n2");
+      assert.match(await status(DRIFT), /^x orders {2}2 late records/m);
+      await switchover(OK, { topics });
+      old.write("orders", "n3");
+      await switchover(OK, { topics });
+      assert.deepEqual(here.valuesOf("orders"), ["a", "b", "n1", "n2", "n3"]);
+      await status(OK);
+    });
+
+  it("of a recreated topic are brought over by a second run if the first one left the connector stopped", async () => {
+    const { old, here, workers, switchover } = await setUp();
+    await switchover(OK, { topics: "orders" });
+    old.recreate("orders");
+    old.write("orders", "n1", "n2");
+    workers.before = (change) => {
+      if (change === `resume ${SOURCE}`) throw new Error("cut off");
+    };
+    await assert.rejects(switchover(OK, { topics: "orders" }), /cut off/);
+    workers.before = () => undefined;
+    await switchover(OK, { topics: "orders" });
+    assert.deepEqual(here.valuesOf("orders"), ["a", "b", "n1", "n2"]);
+  });
+
+  it("do not include the records of a topic that was restored from a backup", async () => {
+    const { old, here, switchover, status } = await setUp();
+    await switchover(OK);
+    const { records = [] } = old.topics.get("orders") ?? {};
+    old.recreate("orders");
+    for (const record of records) old.add("orders", record);
+    old.write("orders", "late");
+    assert.match(await status(DRIFT), /^x orders {2}1 late record/m);
+    await switchover(OK);
+    assert.deepEqual(here.valuesOf("orders"), ["a", "b", "late"]);
+  });
+
+  it("that retention has deleted fail the status until the user has confirmed the loss", async () => {
+    const { old, switchover, status, documents } = await setUp();
+    await switchover(OK);
+    old.write("stock", "late");
+    for (const value of ["x", "late"]) old.forget("stock", value);
+    assert.match(await status(DRIFT), /^x old has already deleted records of stock\/0 that were never copied/m);
+    assert.partialDeepStrictEqual(documents.at(-1), { complete: false, expired: ["stock/0"] });
+    assert.match(await switchover(REFUSED, { confirmed: [] }), /give up the deleted late records of stock\/0/);
+    await switchover(OK);
+    assert.match(await status(OK), /^complete: /m);
+  });
+
+  it("do not include the transaction marker after them, even once retention has deleted it", async () => {
+    const { old, switchover, status } = await setUp();
+    await switchover(OK);
+    old.write("stock", "late", "marker");
+    old.forget("stock", "marker");
+    await switchover(OK);
+    for (const value of ["x", "late"]) old.forget("stock", value);
     await status(OK);
   });
 

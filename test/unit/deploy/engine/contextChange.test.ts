@@ -1,8 +1,9 @@
 /** Tests which cluster a refresh reads after a change of the context. test/clouds/newCluster.test.ts runs the real engine. */
 import assert from "node:assert/strict";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
-import { stringify } from "yaml";
+import { parse, stringify } from "yaml";
 import { platformLabels } from "../../../../components/shared/labels.ts";
 import { RefusedByRuleError } from "../../../../deploy/engine/errors.ts";
 import { connectToCluster } from "../../../../deploy/engine/killed/pendingOperations.ts";
@@ -116,6 +117,13 @@ describe("a refresh after the stack file has named a new context", () => {
   it("is refused if the old cluster rejects the login", async () => {
     oldApi.disturb = () => 401;
     await assertRefused("stack-not-in-cluster", /may still run the brokers.*401/s);
+  });
+
+  it("is refused if the login plugin for the old cluster fails", async () => {
+    const config = parse(readFileSync(kubeconfig, "utf8")) as { users: object[] };
+    config.users[0] = { name: "old", user: { exec: { command: "false" } } };
+    writeFileSync(kubeconfig, stringify(config));
+    await assertRefused("stack-not-in-cluster", /may still run the brokers/);
   });
 
   it("is refused if the new context does not exist, even if the provider may forget an unreachable cluster", async () => {

@@ -162,4 +162,9 @@ If you accept the risk, set allowUnsafe under \`config:\` in the stack file as f
       "run `npx kafka-platform exec shop --local -- kafka-topics.sh`, `npx kafka-platform check shop` or `kubectl get pods`",
     );
   });
+
+  it("do not point a command for another stack to this stack's cluster", () => {
+    const text = "run `npx kafka-platform up <its stack> --now`";
+    assert.equal(completeCommands(text, "standby", "--context eu"), text);
+  });
 });
