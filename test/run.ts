@@ -31,6 +31,7 @@ const SLOW_FILES = [
   "deploy/cluster/kafkaTool",
   "deploy/program",
   "components/zookeeper/ensemble",
+  "components/mirrorMaker/moveRecord",
   "components/mirrorMaker/switch",
   "stacks/maintenance/allSettings",
   "stacks/settings/plainSecrets",

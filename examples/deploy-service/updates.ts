@@ -32,8 +32,11 @@ const isDue = ({ held, lockedAt = 0 }: DeployProposal): boolean =>
 const canStayHeld = (proposal: DeployProposal): boolean => proposal.held !== undefined && !hasUpdateBegun(proposal);
 
 /** If somebody has withdrawn the change, the stack is as it was before the approval, and the approved plan would begin again. */
-function assertStillWaits({ pending, steps }: deploy.OperationResult): void {
-  if (pending !== undefined && steps.length > 0)
+function assertStillWaits({ platformPlans = [], steps }: deploy.OperationResult): void {
+  const beginsToWait = platformPlans.some(
+    ({ held, lastHeld }) => held !== undefined && held.change !== lastHeld?.change,
+  );
+  if (beginsToWait && steps.length > 0)
     throw new Error(
       "The stack no longer has this waiting change, because it was deployed with other settings. Nothing was changed.",
     );

@@ -24,3 +24,16 @@ export async function forEachConcurrently<T>(
   await Promise.allSettled(workers);
   await Promise.all(workers);
 }
+
+/** Like {@link forEachConcurrently}, but returns the results in the order of the items. */
+export async function mapConcurrently<T, R>(
+  items: readonly T[],
+  concurrency: number,
+  body: (item: T) => Promise<R>,
+): Promise<R[]> {
+  const results: R[] = [];
+  await forEachConcurrently(items.entries(), concurrency, async ([index, item]) => {
+    results[index] = await body(item);
+  });
+  return results;
+}

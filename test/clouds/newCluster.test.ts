@@ -62,6 +62,8 @@ describe("an unattended stack outside its maintenance window, whose stack file n
       controllers: { mode: "combined" },
       security: { mode: "scram" },
       verify: { enabled: false },
+      // The recovery deploys the stack without Connect first.
+      connect: { enabled: true },
       backup: { enabled: true, endpoint: "http://s3.invalid", bucket: "backups", secret: "keys" },
     });
     options = { ...stack.options, env: { ...stack.options.env, KUBECONFIG } };
@@ -93,6 +95,7 @@ describe("an unattended stack outside its maintenance window, whose stack file n
     assert.equal((await recover()).outcome, "recovered");
     assert.deepEqual(await listObjects(oldCloud), before);
     assert.ok(await hasReadyBroker(newCloud));
+    assert.ok(await newCloud.api.exists(`${CORE}/services/kafka-connect`));
     assert.deepEqual(await readIdentity(newCloud), await readIdentity(oldCloud));
     assert.ok(await newCloud.api.exists(`${CORE}/configmaps/${PAUSE_CONFIG_MAP_NAME}`));
   });

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readdirSync, renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { localhostListenerSettings } from "../../cli/start/localhost.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";
@@ -91,5 +93,41 @@ describe("one broker: SelfMonitor's development environment", function () {
     });
     await load.more(300, 120);
     assertIntactDelivery(await load.stop(), 600, "The only broker's pod is killed");
+  });
+
+  it("a node refuses a volume with the layout of Bitnami's chart or of Strimzi, and changes nothing on it", async () => {
+    const { pods, stack } = platform;
+    const claim = await pods.core.readNamespacedPersistentVolumeClaim({
+      namespace: stack.namespace,
+      name: "data-kafka-0",
+    });
+    const { spec } = await pods.core.readPersistentVolume({ name: claim.spec?.volumeName ?? "" });
+    const volume = spec?.hostPath?.path ?? spec?.local?.path ?? assert.fail("the volume is not a local folder");
+    const listVolume = () => readdirSync(volume, { recursive: true, encoding: "utf8" }).sort();
+    const stopBroker = async () => {
+      await pods.scale("kafka", 0);
+      await pollUntil("the broker has stopped", 120, async () => (await pods.list("kafka")).length === 0);
+    };
+
+    // Both installations keep the partitions and the metadata log in one folder.
+    await stopBroker();
+    renameSync(join(volume, "kafka-metadata/__cluster_metadata-0"), join(volume, "kafka-log0/__cluster_metadata-0"));
+    rmSync(join(volume, "kafka-metadata"), { recursive: true });
+    let folder = "kafka-log0";
+    for (const next of ["data", "kafka-log0"]) {
+      renameSync(join(volume, folder), join(volume, next));
+      folder = next;
+      const before = listVolume();
+      await pods.scale("kafka", 1);
+      const refusal = new RegExp(`^refused: found \\S+/${folder}/\\S+, which belongs to another installation`);
+      await pollUntil(`the node has refused the folder ${folder}`, 60, async () => {
+        const { initContainerStatuses = [], containerStatuses = [] } = (await pods.list("kafka"))[0]?.status ?? {};
+        return [...initContainerStatuses, ...containerStatuses].some(({ state, lastState }) =>
+          refusal.test((state?.terminated ?? lastState?.terminated)?.message ?? ""),
+        );
+      });
+      await stopBroker();
+      assert.deepEqual(listVolume(), before);
+    }
   });
 });

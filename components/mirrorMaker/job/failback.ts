@@ -176,7 +176,9 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     });
     return saveMoves(here, flow.from, new Map(entries), retry());
   };
-  const result = await runCutover({ ...change, reordered, keep, mayHaveMoved: () => hasReturned }, out);
+  // Without an authorizer, nothing shows how far the failback of an earlier release has come.
+  const mayHaveMoved = (): boolean => hasReturned || (running !== undefined && !isRecorded);
+  const result = await runCutover({ ...change, reordered, keep, mayHaveMoved }, out);
   if (!result) {
     if (sharedHost) out.error(listenerClosedMessage(flow.to));
     return AGENT_EXIT_CODES.failed;

@@ -119,6 +119,7 @@ async function listMovesAfterLoss(
   mirrored: ReadonlyMap<string, number>,
 ): Promise<MoveRecord> {
   const { moves } = await readStoredMoves(to, flow.from, retry());
+  const [{ ends }, lostAt] = [await readEndOffsetsSnapshot(to, flow.from, retry()), Date.now()];
   const moved = new Set([...moves.keys()].map(topicOfPartition));
   const logs = [...(await openPartitionLogs(to, topics, retry())).values()].flat();
   return new Map(
@@ -126,7 +127,7 @@ async function listMovesAfterLoss(
       const reached = mirrored.get(what) ?? 0;
       // In a partition that was added after its topic had moved, every record from the source is late.
       const point = moved.has(topicOfPartition(what)) ? { copied: 0, next: 0 } : { copied: reached, next: end };
-      const move = moves.get(what) ?? toPartitionMove(point, { block: "never" });
+      const move = moves.get(what) ?? toPartitionMove(point, { block: "never", lostAt, givenUp: ends.get(what) });
       return [what, { ...move, reached: Math.max(move.reached, reached), hasGroups: true }] as const;
     }),
   );

@@ -28,7 +28,7 @@ import {
 } from "./failoverContext.ts";
 import { readMirroredGroups } from "./groups.ts";
 import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
-import { adoptReplacedLogs } from "./moves/lateRecords.ts";
+import { adoptSourceLogs } from "./moves/lateRecords.ts";
 import { type MoveRecord, saveMoves, toPartitionMove } from "./moves/record.ts";
 import { finishSwitchover, planRepair, restoreBlocks } from "./moves/repair.ts";
 import { checkSource } from "./moves/sourceCheck.ts";
@@ -91,7 +91,7 @@ export async function runSwitchover(failover: FailoverContext, options: Switchov
   // An interrupted run may have stopped the flow without marking it, or may have resumed it for late records.
   const mustStop = state.isEnded && (!isSwitched || Boolean(found.get(flow.source.name)?.tasks.length));
   const check = await checkSource(failover, state, acls);
-  const repair = planRepair(failover, state, check);
+  const repair = planRepair(failover, state, check, hasCutover);
   if (!hasCutover && !mustStop && repair.lines.length === 0)
     return reportAlreadyDone(failover, state.isEnded ? "" : ` for ${summarizeList(topics)}`);
 
@@ -120,7 +120,7 @@ export async function runSwitchover(failover: FailoverContext, options: Switchov
     return AGENT_EXIT_CODES.ok;
   }
 
-  const moves = await adoptReplacedLogs(failover, state);
+  const moves = await adoptSourceLogs(failover, state);
   // Start the record before any ACL is created, because it would otherwise be imported from this run's ACLs.
   const notMoved = plan.topics.map((topic) => [`${topic}/0`, undefined] as const);
   await saveMoves(to, flow.from, new Map([...notMoved, ...moves]), retry());

@@ -27,6 +27,8 @@ import { type PlainKafka, type PlainKafkaVariant, startPlainKafka } from "./plai
 export interface MigrationScenario extends PlainKafkaVariant {
   /** The agent that takes the first step. By default, the current code takes all steps. */
   readonly firstAgent?: typeof runAgentCli;
+  /** Whether the migration begins with a switchover that is undone in two steps. */
+  readonly undoesFirst?: boolean;
   /** Whether the applications return to the old cluster at the end. */
   readonly failsBack?: boolean;
 }
@@ -222,7 +224,21 @@ async function migrate(scenario: MigrationScenario, cleanup: Cleanup): Promise<v
     const { entries } = await readConsumerGroups(old.cluster);
     return [payments, orders].every(({ group }) => entries.some(({ name }) => name === group));
   });
-  await pollUntil("the standby is in sync", 60, async () => (await worker.dr("dr-status")).code === OK);
+  const waitUntilInSync = () =>
+    pollUntil("the standby is in sync", 60, async () => {
+      const { code, lines } = await worker.dr("dr-status");
+      return code === OK && lines.some((line) => line.startsWith("in sync: "));
+    });
+  await waitUntilInSync();
+  if (scenario.undoesFirst) {
+    assert.match(await dr([OK], "dr-switch", ["--yes"]), /replication from old has stopped/);
+    await dr([OK], "dr-switch", ["--undo", "--topics", "orders", "--yes"]);
+    await orders.writer.more();
+    await deleteWildcardAcls(old);
+    await payments.writer.more();
+    await dr([OK], "dr-switch", ["--undo", "--yes"]);
+    await waitUntilInSync();
+  }
   const hasDeleter = scenario.hasAuthorizer !== false;
   const startDeleter = (): void => {
     if (hasDeleter) cleanup.push(repeat(DELETION_INTERVAL_MS, () => deleteWildcardAcls(old)));
@@ -262,6 +278,6 @@ async function migrate(scenario: MigrationScenario, cleanup: Cleanup): Promise<v
   await payments.writer.more();
   await assertDelivered(old);
   for (const { writer } of [payments, orders]) await writer.stop();
-  await pollUntil("the standby is in sync again", 60, async () => (await worker.dr("dr-status")).code === OK);
+  await waitUntilInSync();
   await assertDelivered(here);
 }

@@ -100,8 +100,10 @@ describe("the deploy service with maintenance windows", () => {
       await holdHeap();
       const up = await skipAndStart(3 * DAY);
       const check = (plan: object) => () => up.checkPlan?.({ steps: [{}], ...plan } as never);
-      assert.throws(check({ pending: ["waiting"] }), /no longer has this waiting change/);
-      check({})();
+      const held = { change: "heap" };
+      assert.throws(check({ pending: ["waiting"], platformPlans: [{ held }] }), /no longer has this waiting change/);
+      // One platform's window has opened, and the other platform still waits.
+      check({ pending: ["waiting"], platformPlans: [{ lastHeld: held }, { held, lastHeld: held }] })();
       up.end();
       assert.equal(await stateOf(1), "applied");
     });

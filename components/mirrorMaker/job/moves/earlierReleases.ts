@@ -20,6 +20,7 @@ import {
   type MirrorProgress,
   readLastRecord,
 } from "../recordSearch.ts";
+import { readEndOffsetsSnapshot } from "../sourceEndOffsets.ts";
 import { type MoveRecord, toPartitionMove } from "./record.ts";
 
 export interface EarlierEvidence {
@@ -36,7 +37,11 @@ export async function importEarlierMoves(
 ): Promise<MoveRecord> {
   const { flow, from, to, workers, retry } = failover;
   const isSwitched = hasFlowSwitchedOver(flow, connectors);
-  if (isSwitched && points.size > 0) return points;
+  if (isSwitched && points.size > 0) {
+    // The points may be those of a failover.
+    const { ends } = await readEndOffsetsSnapshot(to, flow.from, retry());
+    return new Map([...points].map(([what, move]) => [what, { ...move, givenUp: ends.get(what) }]));
+  }
   const plan = forwardCutoverPlan(failover, topics, 0);
   const { own: groups } = await readMirroredGroups(plan, plan.isCopiedGroup);
   // A switchover adds a group to this list just before it sets the group's offsets.

@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
+import { forEachConcurrently, mapConcurrently } from "../../../../kafka/client/parallel.ts";
 import { groupBy } from "../../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../../kafka/values/messageText.ts";
 import type { ConnectorSourceOffset } from "../../../connect/job/rest.ts";
@@ -19,7 +19,7 @@ import {
 } from "../connectorControl.ts";
 import type { FailoverContext } from "../failoverContext.ts";
 import type { ReplicationFlow } from "../flow.ts";
-import type { PartitionLog } from "../partition.ts";
+import { openPartitionLogs, type PartitionLog } from "../partition.ts";
 import { readFirstRecord, readLastRecord } from "../recordSearch.ts";
 import type { MoveRecord } from "./record.ts";
 import type { MovedPartition, MoveState } from "./state.ts";
@@ -73,23 +73,53 @@ const toConnectorOffsets = (
       : toMirrorSourceOffsets(from, topic, log.index, 1).map((entry) => ({ ...entry, offset: null })),
   );
 
+/** Whether the source's retention has deleted late records before they could be copied. */
+export const hasExpiredRecords = ({ log, mirrored, move }: MovedPartition): boolean =>
+  log.start > Math.max(mirrored, move.givenUp ?? 0);
+
 /**
- * Corrects the connector's offsets for the logs that the source has replaced.
- * @returns the record in which these logs no longer count as replaced, which the caller must save
+ * Makes the connector continue at the right offset in the logs that the source has replaced, and after the records that
+ * have expired. Call this only if the user has accepted the loss of those records.
+ * @returns the record that matches these logs, which the caller must save
  */
-export async function adoptReplacedLogs(
+export async function adoptSourceLogs(
   { flow, workers }: FailoverContext,
   { moves, partitions, isEnded }: MoveState,
 ): Promise<MoveRecord> {
-  const replaced = partitions.filter(({ isReplaced }) => isReplaced);
-  if (replaced.length > 0) await moveSourceConnector(flow, workers, toConnectorOffsets(flow, replaced), !isEnded);
-  const adopted = replaced.map(({ log, move }) => [log.what, { ...move, topicId: log.topicId }] as const);
-  return new Map([...moves, ...adopted]);
+  const adopted = partitions
+    .filter((partition) => partition.isReplaced || hasExpiredRecords(partition))
+    .map((partition) => ({ ...partition, mirrored: Math.max(partition.mirrored, partition.log.start) }));
+  // A running connector skips expired records itself. A stopped one must remember the offset, because the record has no
+  // entry for a partition that the target lacks.
+  const corrected = adopted.filter(({ isReplaced }) => isReplaced || isEnded);
+  if (corrected.length > 0) await moveSourceConnector(flow, workers, toConnectorOffsets(flow, corrected), !isEnded);
+  const entries = adopted.map(
+    ({ log, move, mirrored }) =>
+      [log.what, { ...move, reached: mirrored, topicId: log.topicId, lostAt: undefined }] as const,
+  );
+  return new Map([...moves, ...entries]);
 }
 
-/** Returns the first offset after the copied records that still has a record, or else the end of the log. */
-export const findFirstMissingOffset = async ({ log, mirrored }: MovedPartition): Promise<number> =>
-  log.end > mirrored ? ((await readFirstRecord(log, mirrored))?.offset ?? log.end) : mirrored;
+/**
+ * Advances each entry past the copied records. It also skips the transaction markers after them, which would look like
+ * lost records once retention has deleted them.
+ */
+export async function advanceMoves(
+  { from, retry }: FailoverContext,
+  { partitions, moved }: MoveState,
+): Promise<MovedPartition[]> {
+  const firstMissing = await mapConcurrently(partitions, FAILOVER_REQUEST_CONCURRENCY, async ({ log, mirrored }) =>
+    log.end > mirrored ? ((await readFirstRecord(log, mirrored))?.offset ?? log.end) : mirrored,
+  );
+  // A gap may also mean that records have expired, even while the log was being read.
+  const current = await openPartitionLogs(from, moved, retry());
+  return partitions.map((partition, index) => {
+    const { topic, log, mirrored, move } = partition;
+    const isExpired = hasExpiredRecords({ ...partition, log: current.get(topic)?.[log.index] ?? log });
+    const reached = isExpired ? mirrored : (firstMissing[index] ?? mirrored);
+    return { ...partition, mirrored: reached, move: { ...move, reached, lostAt: undefined } };
+  });
+}
 
 /**
  * Waits until MirrorMaker has copied the late records that the source had when the state was read, or until the

@@ -18,6 +18,7 @@ import {
 } from "../../../../kafka/client/groupOffsets.ts";
 import { fetchExistingTopicMetadata, partitionsFromMetadata } from "../../../../kafka/client/offsets.ts";
 import { type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
+import { groupBy } from "../../../../kafka/values/lists.ts";
 import { topicOfPartition } from "../partition.ts";
 import type { MirrorProgress } from "../recordSearch.ts";
 import { endOffsetsGroupName } from "../sourceEndOffsets.ts";
@@ -46,6 +47,10 @@ export interface PartitionMove extends MirrorProgress {
   readonly reached: number;
   /** The id of the source's topic, to which the source offsets belong. A failover cannot read it. */
   readonly topicId?: string | undefined;
+  /** The time of a failover, in milliseconds since the epoch. It is removed once the returned source has been checked. */
+  readonly lostAt?: number | undefined;
+  /** The source's last known end before a failover. The user has already accepted the loss of records before it. */
+  readonly givenUp?: number | undefined;
   /** Whether the offsets of all groups that read the topic have been set on the target. */
   readonly hasGroups: boolean;
   readonly block: BlockHistory;
@@ -63,6 +68,9 @@ export interface StoredMoves {
 
 /** Offsets cannot be cleared by a commit, so this note marks a partition that has not moved. */
 const NOT_MOVED = "{}";
+
+/** A commit is written as one batch, which may have 1 MiB by default, and an entry takes up to 300 bytes. */
+const ENTRIES_PER_COMMIT = 2_000;
 
 const recordGroupName = (from: string): string => `${endOffsetsGroupName(from)}.ended`;
 const copyGroupName = (from: string): string => `${endOffsetsGroupName(from)}.renewed`;
@@ -111,19 +119,29 @@ async function commitEntries(
   entries: readonly (readonly [string, CommittedOffset])[],
   retry: RetryOptions,
 ): Promise<void> {
-  if (entries.length === 0) return;
-  const byTopic = new Map<string, Record<string, CommittedOffset>>();
-  for (const [what, entry] of entries) {
-    const topic = topicOfPartition(what);
-    const partitions = byTopic.get(topic) ?? {};
-    partitions[what.slice(topic.length + 1)] = entry;
-    byTopic.set(topic, partitions);
+  for (const offsets of splitIntoCommits(entries)) {
+    const errors = await retryUntilDeadline("the record of the move to be saved", retry, () =>
+      commitConsumerGroupOffsets(cluster, { name, offsets }),
+    );
+    if (errors.length > 0) throw new Error(`could not save the record of the move: ${errors.join("; ")}`);
   }
-  const group: ConsumerGroupOffsets = { name, offsets: Object.fromEntries(byTopic) };
-  const errors = await retryUntilDeadline("the record of the move to be saved", retry, () =>
-    commitConsumerGroupOffsets(cluster, group),
-  );
-  if (errors.length > 0) throw new Error(`could not save the record of the move: ${errors.join("; ")}`);
+}
+
+/** The partitions of a topic stay in one commit, because an entry for one of them means that the topic has moved. */
+function* splitIntoCommits(
+  entries: readonly (readonly [string, CommittedOffset])[],
+): Generator<ConsumerGroupOffsets["offsets"]> {
+  let topics: (readonly [string, Record<string, CommittedOffset>])[] = [];
+  let size = 0;
+  for (const [topic, own] of groupBy(entries, ([what]) => topicOfPartition(what))) {
+    if (size > 0 && size + own.length > ENTRIES_PER_COMMIT) {
+      yield Object.fromEntries(topics);
+      [topics, size] = [[], 0];
+    }
+    topics.push([topic, Object.fromEntries(own.map(([what, entry]) => [what.slice(topic.length + 1), entry]))]);
+    size += own.length;
+  }
+  if (size > 0) yield Object.fromEntries(topics);
 }
 
 export async function readStoredMoves(

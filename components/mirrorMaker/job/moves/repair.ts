@@ -3,17 +3,16 @@
  * their late records over. It never sets the offsets of a group.
  */
 
-import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
 import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { toLiteralPattern } from "../../filters.ts";
-import { FAILOVER_REQUEST_CONCURRENCY } from "../catchUp.ts";
 import { excludeMovedGroups, stopFlowPermanently } from "../connectorControl.ts";
 import { blockClients, type DenyAclTarget, readAllAclBindings } from "../denyAcls.ts";
 import type { FailoverContext } from "../failoverContext.ts";
 import {
+  advanceMoves,
   countLateRecords,
-  findFirstMissingOffset,
+  hasExpiredRecords,
   type LateRecords,
   mirrorLateRecords,
   sumLateRecords,
@@ -25,11 +24,10 @@ import {
   formatDenyAclTargets,
   formatLateRecords,
   isBlockUnreliable,
-  listExpiredPartitions,
   repairCommand,
   type SourceCheck,
 } from "./sourceCheck.ts";
-import { type MovedPartition, type MoveState, readMoveState } from "./state.ts";
+import { type MoveState, readMoveState } from "./state.ts";
 
 export interface RepairPlan {
   readonly lines: readonly string[];
@@ -46,13 +44,15 @@ function listDeletedBlocks({ partitions }: MoveState, unblocked: readonly DenyAc
   return partitions.flatMap(({ topic, move: { block } }) => (open.has(topic) && block !== "never" ? [block] : []));
 }
 
+/** @param movesClients whether the run also moves clients, so that its `--yes` says nothing about the block */
 export function planRepair(
   { flow }: FailoverContext,
   state: MoveState,
   { late, expired, unblocked }: SourceCheck,
+  movesClients: boolean,
 ): RepairPlan {
   const histories = listDeletedBlocks(state, unblocked);
-  const isRepeated = histories.includes("restored") && !isBlockUnreliable(state);
+  const isRepeated = !movesClients && histories.includes("restored") && !isBlockUnreliable(state);
   const lateTopics = summarizeList(late.map(({ topic, records }) => `${topic} (${records})`));
   return {
     lines: [
@@ -68,6 +68,7 @@ export function planRepair(
           ]
         : []),
       ...(expired.length > 0 ? [`plan: accept that ${describeExpiredRecords(flow, expired)}`] : []),
+      ...(state.isSaved ? [] : [`plan: save the record of the topics that have moved at ${flow.to}`]),
     ],
     effects: [
       // A flow that is still running copies the late records in any case.
@@ -108,19 +109,6 @@ export interface RepairResult {
   readonly hasRecordsLeft: boolean;
 }
 
-/**
- * Advances each entry past the copied records. It also skips transaction markers, which would look like lost records once
- * retention has deleted them, and the deleted records whose loss the user has accepted.
- */
-async function advanceMoves(partitions: readonly MovedPartition[]): Promise<MovedPartition[]> {
-  const advanced = [...partitions];
-  await forEachConcurrently(partitions.entries(), FAILOVER_REQUEST_CONCURRENCY, async ([index, partition]) => {
-    const reached = await findFirstMissingOffset(partition);
-    advanced[index] = { ...partition, mirrored: reached, move: { ...partition.move, reached } };
-  });
-  return advanced;
-}
-
 /** Brings late records over, stops the flow if every topic has moved, and checks the source a last time. */
 export async function finishSwitchover(
   failover: FailoverContext,
@@ -129,7 +117,8 @@ export async function finishSwitchover(
   const { flow, from, to, workers, copiers, retry, out } = failover;
   const before = await readMoveState(failover, undefined);
   const remaining = [...before.staying, ...before.unfinished];
-  const expired = listExpiredPartitions(before.partitions);
+  // These have expired since the plan, and the connector's offsets will hide the gap if it copies later records.
+  const expired = before.partitions.filter(hasExpiredRecords).map(({ log }) => log.what);
   if (expired.length > 0) out.line(`! ${describeExpiredRecords(flow, expired)}`);
   await mirrorLateRecords(failover, before, Date.now() + within);
   if (remaining.length === 0) await stopFlowPermanently(flow, workers);
@@ -138,7 +127,7 @@ export async function finishSwitchover(
   // A topic that the target has only just got is not in the record yet, so count from the earlier state.
   const counted = copied.partitions.map((one) => ({ ...one, move: before.moves.get(one.log.what) ?? one.move }));
   const broughtOver = await countLateRecords(counted, ({ mirrored }) => mirrored);
-  const partitions = await advanceMoves(copied.partitions);
+  const partitions = await advanceMoves(failover, copied);
   const state = { ...copied, partitions };
   const acls = await readAllAclBindings(from, retry());
   const check = await checkSource(failover, state, acls);

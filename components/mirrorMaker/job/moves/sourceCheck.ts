@@ -11,7 +11,7 @@ import { type FailoverContext, forwardCutoverPlan } from "../failoverContext.ts"
 import type { ReplicationFlow } from "../flow.ts";
 import { readMirroredGroups } from "../groups.ts";
 import { openPartitionLogs } from "../partition.ts";
-import { countLateRecords, type LateRecords } from "./lateRecords.ts";
+import { countLateRecords, hasExpiredRecords, type LateRecords } from "./lateRecords.ts";
 import type { MovedPartition, MoveState } from "./state.ts";
 
 export interface SourceCheck {
@@ -46,7 +46,7 @@ export async function checkSource(
   const targets = [...toDenyAclTargets("topic", moved), ...toDenyAclTargets("group", gone)];
   return {
     late: await countLateRecords(partitions),
-    expired: listExpiredPartitions(partitions),
+    expired: partitions.filter(hasExpiredRecords).map(({ log }) => log.what),
     unblocked: acls ? findUnblockedTargets(acls, targets) : [],
     open: await findOpenTransactions(failover, partitions),
     groups: [...groups],
@@ -87,9 +87,6 @@ export const formatLateRecords = ({ from }: ReplicationFlow, { late, open }: Sou
     ? [`x ${from} has an open transaction in ${summarizeList(open)}, which hides all later records. End or abort it`]
     : []),
 ];
-
-export const listExpiredPartitions = (partitions: readonly MovedPartition[]): string[] =>
-  partitions.filter(({ log, mirrored }) => log.start > mirrored).map(({ log }) => log.what);
 
 export const describeExpiredRecords = ({ from }: ReplicationFlow, expired: readonly string[]): string =>
   `${from} has already deleted records of ${summarizeList(expired)} that were never copied`;

@@ -1,6 +1,7 @@
 /** Tells the `dr` commands which topics have moved, from the record and the current partitions of the source. */
 
-import { type PartitionLogsByTopic, readValidSourceOffsets } from "../catchUp.ts";
+import { mapConcurrently } from "../../../../kafka/client/parallel.ts";
+import { FAILOVER_REQUEST_CONCURRENCY, type PartitionLogsByTopic, readValidSourceOffsets } from "../catchUp.ts";
 import { fetchMirrorConnectors, hasFlowSwitchedOver, isFlowStopped } from "../connectorControl.ts";
 import type { AclBinding } from "../denyAcls.ts";
 import { type FailoverContext, listMirroredTopics, toMirrorClusterPair } from "../failoverContext.ts";
@@ -8,7 +9,7 @@ import { sourceConnectorName } from "../flow.ts";
 import { openPartitionLogs, type PartitionLog, topicOfPartition } from "../partition.ts";
 import { importEarlierMoves } from "./earlierReleases.ts";
 import { type MoveRecord, type PartitionMove, readStoredMoves, toPartitionMove } from "./record.ts";
-import { fitMoveToLog, isLogReplaced } from "./replacedLogs.ts";
+import { fitMoveToReplacedLog } from "./replacedLogs.ts";
 
 export interface MovedPartition {
   readonly topic: string;
@@ -34,6 +35,8 @@ export interface MoveState {
   readonly staying: readonly string[];
   /** Whether the flow was stopped after the last topic had moved. */
   readonly isEnded: boolean;
+  /** False if the stored record had to be reconstructed, completed or corrected. */
+  readonly isSaved: boolean;
   /** Whether a failback has begun, so that the source's new records may have come from the target. */
   readonly isFailingBack: boolean;
 }
@@ -64,18 +67,22 @@ export async function readMoveState(
   const sources: PartitionLogsByTopic = await openPartitionLogs(from, moved, retry());
   const offsets =
     moved.length > 0 ? await readValidSourceOffsets(sources, toMirrorClusterPair(failover, moved)) : undefined;
-  const partitions: MovedPartition[] = [];
-  for (const [topic, logs] of sources)
-    for (const log of logs) {
-      const [committed, entry] = [offsets?.get(log.what) ?? 0, record.get(log.what)];
+  const partitions = await mapConcurrently(
+    [...sources.values()].flat(),
+    FAILOVER_REQUEST_CONCURRENCY,
+    async (log): Promise<MovedPartition> => {
+      const [topic, committed] = [topicOfPartition(log.what), offsets?.get(log.what) ?? 0];
       // If the source has got a partition or a topic since the move, all its records are late.
       const reached = recorded.has(topic) ? 0 : committed;
-      const known = entry ?? toPartitionMove({ copied: 0, next: 0 }, { reached, block: "never" });
-      const isReplaced = isLogReplaced(known, log);
-      const move = isReplaced ? await fitMoveToLog(failover, known, log) : { ...known, topicId: log.topicId };
-      const mirrored = isReplaced || move.failback ? move.reached : Math.max(move.reached, committed);
-      partitions.push({ topic, log, move, mirrored, isReplaced });
-    }
+      const known = record.get(log.what) ?? toPartitionMove({ copied: 0, next: 0 }, { reached, block: "never" });
+      const fitted = await fitMoveToReplacedLog(failover, known, log);
+      const move = fitted ?? { ...known, topicId: log.topicId };
+      const mirrored = fitted || move.failback ? move.reached : Math.max(move.reached, committed);
+      return { topic, log, move, mirrored, isReplaced: fitted !== undefined };
+    },
+  );
+  const isOutdated = ({ log, isReplaced }: MovedPartition): boolean =>
+    isReplaced || (record.has(log.what) && record.get(log.what)?.topicId !== log.topicId);
   return {
     moves: new Map([...record, ...partitions.map(({ log, move }) => [log.what, move] as const)]),
     partitions,
@@ -83,6 +90,7 @@ export async function readMoveState(
     unfinished: isEnded ? [] : moved.filter((topic) => withoutGroups.has(topic)),
     staying: isEnded ? [] : topics.filter((topic) => !recorded.has(topic)),
     isEnded,
+    isSaved: (stored.isComplete || record.size === 0) && !partitions.some(isOutdated),
     isFailingBack:
       connectors.has(sourceConnectorName(flow.to, flow.from)) || [...record.values()].some(({ failback }) => failback),
   };

@@ -4,7 +4,12 @@ import assert from "node:assert/strict";
 import { MOVED_GROUPS_CONNECTOR_KEY } from "../../../../components/connect/config/connector.ts";
 import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
-import { renewMoves } from "../../../../components/mirrorMaker/job/moves/record.ts";
+import {
+  readStoredMoves,
+  renewMoves,
+  saveMoves,
+  toPartitionMove,
+} from "../../../../components/mirrorMaker/job/moves/record.ts";
 import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
 import { runSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
 import { undoSwitchover } from "../../../../components/mirrorMaker/job/undo.ts";
@@ -40,6 +45,15 @@ async function setUp() {
     status: (expected: number, note = false) => run(expected, () => reportMirrorStatus(scene, { here: "eu", note })),
     failback: (expected: number) => run(expected, () => runFailback(scene, { ...YES, connector: BACK })),
     undo: (expected: number) => run(expected, () => undoSwitchover(scene, YES)),
+    /** Fails over while the source is down, and then lets the source return. */
+    failover: async () => {
+      clusters.workers.copy();
+      old.before = () => {
+        throw new Error("connect ECONNREFUSED");
+      };
+      await run(OK, () => runFailover(scene, YES));
+      old.before = () => undefined;
+    },
     offsetHere: () => here.groups.get("shop")?.get("orders"),
   };
 }
@@ -111,21 +125,12 @@ describe("the record of a move", () => {
   it("is not restored by a renewal that has read it before an undo", async () => {
     const { here, scene, switchover, status, undo } = await setUp();
     await switchover(OK, { topics: "orders" });
-    const undone = Promise.withResolvers<void>();
     const call = scene.to.call.bind(scene.to) as (...args: unknown[]) => Promise<unknown>;
-    const waiting = Promise.withResolvers<void>();
     const slowCall = async (...args: unknown[]) => {
-      if (args[1] === "OffsetCommit") {
-        waiting.resolve();
-        await undone.promise;
-      }
+      if (args[1] === "OffsetCommit") await undo(OK);
       return call(...args);
     };
-    const renewal = renewMoves({ ...here.cluster, call: slowCall as typeof scene.to.call }, "old", scene.retry());
-    await waiting.promise;
-    await undo(OK);
-    undone.resolve();
-    await renewal;
+    await renewMoves({ ...here.cluster, call: slowCall as typeof scene.to.call }, "old", scene.retry());
     assert.doesNotMatch(await status(OK), /no longer written to/);
   });
 
@@ -158,6 +163,27 @@ describe("the record of a move", () => {
       await failback(OK);
       assert.deepEqual(old.valuesOf("orders"), ["a", "b", "c"]);
     });
+
+  it("is saved by a switchover that finds nothing else to do after an earlier release", async () => {
+    const { here, switchover } = await setUp();
+    await switchover(OK);
+    here.notes.set(`${RECORD} orders`, "2").set(`${RECORD} stock`, "1");
+    assert.match(await switchover(OK), /^plan: save the record/m);
+    assert.match(await switchover(OK), /already done/);
+  });
+
+  it("is saved in several commits if it is too large for one", async () => {
+    const { here, scene } = await setUp();
+    const topics = Array.from({ length: 2_001 }, (_, index) => `topic-${index}`);
+    for (const topic of topics) here.write(topic);
+    let commits = 0;
+    here.before = (name) => {
+      if (name === "OffsetCommit") commits += 1;
+    };
+    const moves = new Map(topics.map((topic) => [`${topic}/0`, toPartitionMove({ copied: 1, next: 1 })]));
+    await saveMoves(scene.to, "old", moves, scene.retry());
+    assert.deepEqual([commits, (await readStoredMoves(scene.to, "old", scene.retry())).moves], [2, moves]);
+  });
 
   it("continues a failback in which an earlier release has returned the clients", async () => {
     const { old, here, workers, switchover, status, failback } = await setUp();
@@ -224,6 +250,15 @@ describe("the block of the source", () => {
     assert.match(await status(OK), /^! old does not block .* keeps deleting/m);
     old.write("orders", "late");
     await status(DRIFT, true);
+  });
+
+  it("is not given up by a switchover that moves further topics", async () => {
+    const { old, switchover, status } = await setUp();
+    for (const topics of ["orders", "orders", "stock"]) {
+      await switchover(OK, { topics });
+      old.entries = [];
+    }
+    await status(DRIFT);
   });
 });
 
@@ -292,8 +327,8 @@ describe("late records", () => {
     await status(OK);
   });
 
-  for (const topics of [undefined, "orders"])
-    it(`include all records of a recreated topic that has outgrown the previous one${topics ? ", while other topics are still replicated" : ""}`, async () => {
+  for (const topics of [".*", "orders"])
+    it(`include all records of a recreated topic that has outgrown the previous one${topics === "orders" ? ", while other topics are still replicated" : ""}`, async () => {
       const { old, here, switchover, status } = await setUp();
       await switchover(OK, { topics });
       old.recreate("orders");
@@ -342,6 +377,36 @@ describe("late records", () => {
     assert.match(await switchover(REFUSED, { confirmed: [] }), /give up the deleted late records of stock\/0/);
     await switchover(OK);
     assert.match(await status(OK), /^complete: /m);
+  });
+
+  it("that retention has deleted can also be given up in a topic that the target lacks", async () => {
+    const { old, switchover, status } = await setUp();
+    await switchover(OK);
+    old.write("refunds", "late");
+    old.forget("refunds", "late");
+    await status(DRIFT);
+    await switchover(OK);
+    await status(OK);
+  });
+
+  it("include the records with which a lost source has filled the offsets that its crash cut off", async () => {
+    const { old, here, switchover, status, failover } = await setUp();
+    await failover();
+    old.topics.set("orders", { records: old.topics.get("orders")?.records.slice(0, 1) ?? [], end: 1 });
+    for (const value of ["n1", "n2"]) old.add("orders", { time: Date.now() + 1, value });
+    assert.match(await status(DRIFT), /^x orders {2}2 late records/m);
+    await switchover(OK);
+    assert.deepEqual(here.valuesOf("orders"), ["a", "b", "n1", "n2"]);
+    await status(OK);
+  });
+
+  it("do not include the records of an idle partition that had expired before a failover", async () => {
+    const { old, here, status, failover } = await setUp();
+    old.forget("stock", "x");
+    here.write("stock");
+    await status(OK, true);
+    await failover();
+    assert.doesNotMatch(await status(DRIFT), /deleted records/);
   });
 
   it("do not include the transaction marker after them, even once retention has deleted it", async () => {
