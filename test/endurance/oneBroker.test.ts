@@ -121,9 +121,9 @@ describe("one broker: SelfMonitor's development environment", function () {
       await pods.scale("kafka", 1);
       const refusal = new RegExp(`^refused: found \\S+/${folder}/\\S+, which belongs to another installation`);
       await pollUntil(`the node has refused the folder ${folder}`, 60, async () => {
-        const { initContainerStatuses = [], containerStatuses = [] } = (await pods.list("kafka"))[0]?.status ?? {};
-        return [...initContainerStatuses, ...containerStatuses].some(({ state, lastState }) =>
-          refusal.test((state?.terminated ?? lastState?.terminated)?.message ?? ""),
+        const status = (await pods.list("kafka"))[0]?.status;
+        return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].some(
+          ({ state, lastState }) => refusal.test((state?.terminated ?? lastState?.terminated)?.message ?? ""),
         );
       });
       await stopBroker();
