@@ -30,8 +30,11 @@ async function listObjects({ api }: ImitatedCloud): Promise<string[]> {
   return lists.flat().map(({ metadata }) => `${metadata?.name} ${metadata?.generation ?? metadata?.resourceVersion}`);
 }
 
-const readIdentity = async ({ api }: ImitatedCloud): Promise<object> =>
-  (await api.get<{ data: object }>(`${CORE}/secrets/kafka-identity`)).data;
+/** Connect's own login is left out, because it gets a new password when the recovery enables Connect again. */
+async function readIdentity({ api }: ImitatedCloud): Promise<object> {
+  const { data } = await api.get<{ data: object }>(`${CORE}/secrets/kafka-identity`);
+  return { ...data, "logins-platform-connect-password": undefined };
+}
 
 const hasReadyBroker = async ({ api }: ImitatedCloud): Promise<boolean> =>
   ((await api.get<V1StatefulSet>(BROKERS)).status?.readyReplicas ?? 0) > 0;
