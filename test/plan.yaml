@@ -500,7 +500,7 @@ endurance/quorum:
 endurance/recovery:
   class: rotation
   folders: [components/backup, cli/backup]
-  last: {passed: 1, seconds: 219, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 2, seconds: 670, date: 2027-01-03, commit: c2b933a9, modified: true}
 endurance/releasedBrokers:
   class: rotation
   folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
@@ -589,7 +589,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 3, seconds: 679, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 0, failed: 1, seconds: 320, date: 2027-01-03, commit: c2b933a9, modified: true}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
