@@ -14,7 +14,7 @@ engine/lifecycle:
   last: {passed: 19, seconds: 392, date: 2027-01-02, commit: ee350b3e}
 engine/released:
   class: always
-  last: {passed: 2, seconds: 103, date: 2027-01-02, commit: ee350b3e}
+  last: {passed: 3, seconds: 197, date: 2027-01-03, commit: 3f954fc1}
 engine/jars:
   class: always
   last: {passed: 3, seconds: 10, date: 2027-01-02, commit: ee350b3e}
@@ -40,6 +40,7 @@ clouds/manualEdits:
 clouds/newCluster:
   class: rotation
   folders: [deploy/engine/context, cli/backup, stacks/ownership]
+  last: {passed: 2, seconds: 183, date: 2027-01-03, commit: 3f954fc1}
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
@@ -67,7 +68,7 @@ clouds/updateStrategy:
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
-  last: {passed: 7, seconds: 103, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 8, seconds: 225, date: 2027-01-03, commit: 3f954fc1}
 clouds/zones:
   class: rotation
   folders: [components/brokers, components/shared]
@@ -234,16 +235,18 @@ endurance/certificateUsers:
 endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, cli/disasterRecovery]
-  last: {passed: 3, seconds: 161, date: 2027-01-02, commit: "ee350b3e"}
+  last: {passed: 3, seconds: 302, date: 2027-01-03, commit: 3f954fc1}
 endurance/changeOverDeletedAcls:
   class: rotation
   folders: [components/mirrorMaker/job]
 endurance/changeOverNoAuthorizer:
   class: rotation
   folders: [components/mirrorMaker/job]
+  last: {passed: 1, seconds: 110, date: 2027-01-03, commit: 3f954fc1}
 endurance/changeOverReleased:
   class: rotation
   folders: [components/mirrorMaker/job]
+  last: {passed: 1, seconds: 83, date: 2027-01-03, commit: 3f954fc1}
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -251,6 +254,7 @@ endurance/changeOverRoles:
 endurance/changeOverZooKeeper:
   class: rotation
   folders: [components/mirrorMaker/job]
+  last: {passed: 1, seconds: 98, date: 2027-01-03, commit: 3f954fc1}
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
@@ -262,7 +266,7 @@ endurance/clientCertificates:
 endurance/closedWindow:
   class: rotation
   folders: [components/maintenance, components/rollout/job/restart/window.ts, stacks/maintenance]
-  last: {passed: 1, seconds: 202, date: 2027-01-03, commit: 8cfe832b}
+  last: {passed: 1, seconds: 226, date: 2027-01-03, commit: 3f954fc1}
 endurance/commandLine:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]
@@ -290,7 +294,7 @@ endurance/cutOff:
 endurance/dataLoss:
   class: rotation
   folders: [stacks/approvals, components/topics, deploy/plan]
-  last: {passed: 4, seconds: 160, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 4, seconds: 315, date: 2027-01-03, commit: 3f954fc1}
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
@@ -298,7 +302,7 @@ endurance/dayOne:
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]
-  last: {passed: 13, seconds: 478, date: 2027-01-03, commit: 8cfe832b}
+  last: {passed: 13, seconds: 568, date: 2027-01-03, commit: 3f954fc1}
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -333,7 +337,7 @@ endurance/firstStack:
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
-  last: {passed: 4, seconds: 148, date: 2027-01-03, commit: 347aed33}
+  last: {passed: 4, seconds: 179, date: 2027-01-03, commit: 3f954fc1}
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
@@ -418,7 +422,7 @@ endurance/lostSchemas:
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
-  last: {passed: 2, seconds: 257, date: 2027-01-01, commit: "55cb8f57"}
+  last: {passed: 8, seconds: 732, date: 2027-01-03, commit: 3f954fc1}
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
@@ -465,7 +469,7 @@ endurance/pendingBroker:
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, stacks/plan, deploy/plan]
-  last: {passed: 5, seconds: 168, date: 2027-01-02, commit: "166bccd8"}
+  last: {passed: 8, seconds: 400, date: 2027-01-03, commit: 3f954fc1}
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
@@ -589,7 +593,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 0, failed: 1, seconds: 320, date: 2027-01-03, commit: c2b933a9, modified: true}
+  last: {passed: 4, seconds: 1462, date: 2027-01-03, commit: 3f954fc1}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
