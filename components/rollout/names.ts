@@ -1,11 +1,12 @@
 /** The fixed names of the objects that change Kafka nodes. */
+import { LEASE_OWNER_ACCOUNT } from "../shared/jobs/operationsLease.ts";
 
 /** The roles of the nodes, in the order in which they restart, so that servers restart before the nodes that use them. */
 export const NODE_ROLES = ["zookeeper", "controllers", "brokers"] as const;
 export type NodeRole = (typeof NODE_ROLES)[number];
 
 /** The ServiceAccount and Role of the preflight, drain, restart and settle Jobs. */
-export const ROLLOUT_ACCOUNT = "kafka-rollout";
+export const ROLLOUT_ACCOUNT = LEASE_OWNER_ACCOUNT;
 
 /** The object id of the restart Job within the component of a role. */
 export const RESTART_JOB_ID = "restart";

@@ -4,6 +4,9 @@ import type { types } from "@pulumi/kubernetes";
 /** The Lease that a Job must hold while it moves replicas or stops pods. */
 export const OPERATIONS_LEASE = "kafka-operations";
 
+/** The ServiceAccount that owns the Lease. Every platform has it, so Kubernetes deletes the Lease with the platform. */
+export const LEASE_OWNER_ACCOUNT = "kafka-rollout";
+
 const fromPodLabel = (name: string, label: string) => ({
   name,
   valueFrom: { fieldRef: { fieldPath: `metadata.labels['batch.kubernetes.io/${label}']` } },
@@ -21,4 +24,5 @@ export const LEASE_RULES: readonly types.input.rbac.v1.PolicyRule[] = [
     resourceNames: [OPERATIONS_LEASE],
     verbs: ["get", "patch"],
   },
+  { apiGroups: [""], resources: ["serviceaccounts"], resourceNames: [LEASE_OWNER_ACCOUNT], verbs: ["get"] },
 ];

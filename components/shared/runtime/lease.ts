@@ -6,7 +6,7 @@
 import type { V1Lease } from "@kubernetes/client-node";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { TransientError } from "../../../kafka/client/retry.ts";
-import { OPERATIONS_LEASE } from "../jobs/operationsLease.ts";
+import { LEASE_OWNER_ACCOUNT, OPERATIONS_LEASE } from "../jobs/operationsLease.ts";
 import type { KubernetesObjectJson } from "./apiObjects.ts";
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "./apiServer.ts";
 
@@ -67,12 +67,22 @@ export function currentHolder(lease: Pick<Lease, "spec"> | undefined): string | 
     : undefined;
 }
 
+/** Returns no owner for a standalone component, which has no such ServiceAccount. */
+async function readOwnerReferences(api: ApiServerClient): Promise<object[]> {
+  const name = LEASE_OWNER_ACCOUNT;
+  const ref = { api: "api/v1", plural: "serviceaccounts", name };
+  const answer = await api.send<{ readonly metadata: { readonly uid: string } }>("GET", ref);
+  const account = bodyOrUndefined(answer, `ServiceAccount ${name}`);
+  return account ? [{ apiVersion: "v1", kind: "ServiceAccount", name, uid: account.metadata.uid }] : [];
+}
+
 export function createOperationsLease(
   api: ApiServerClient,
   job: LeaseHolder,
   { takesOver, renewEveryMs = RENEW_EVERY_MS }: LeaseOptions,
 ): OperationsLease {
   let renewals: NodeJS.Timeout | undefined;
+  let renewedAt = 0;
   let loss: LeaseLostError | undefined;
   let reportLoss: (error: Error) => void = () => undefined;
   const lost = new Promise<never>((_, reject) => {
@@ -89,14 +99,19 @@ export function createOperationsLease(
 
   const read = async () => bodyOrUndefined(await api.send<Lease>("GET", LEASE), SUBJECT);
 
-  /** The resource version makes the write fail if somebody else has written since `found` was read. */
+  /**
+   * The resource version makes the write fail if somebody else has written since `found` was read. The owner never
+   * changes, because the admission plugin OwnerReferencesPermissionEnforcement would demand the permission to delete Leases.
+   */
   async function write(found: Lease | undefined, spec: object): Promise<void> {
-    // Kubernetes deletes the Lease with its last holder, so `destroy` leaves nothing behind.
-    const ownerReferences = [{ apiVersion: "batch/v1", kind: "Job", ...job }];
-    const metadata = { name: OPERATIONS_LEASE, ownerReferences, resourceVersion: found?.metadata.resourceVersion };
     const answer = await (found
-      ? api.send("PATCH", LEASE, { metadata, spec })
-      : api.send("POST", LEASES, { apiVersion: "coordination.k8s.io/v1", kind: "Lease", metadata, spec }));
+      ? api.send("PATCH", LEASE, { metadata: { resourceVersion: found.metadata.resourceVersion }, spec })
+      : api.send("POST", LEASES, {
+          apiVersion: "coordination.k8s.io/v1",
+          kind: "Lease",
+          metadata: { name: OPERATIONS_LEASE, ownerReferences: await readOwnerReferences(api) },
+          spec,
+        }));
     if (found && answer.code === 404) throw new TransientError(`${SUBJECT} has just been deleted`);
     responseBodyOrThrow(answer, SUBJECT);
   }
@@ -105,7 +120,9 @@ export function createOperationsLease(
     if (loss) throw loss;
     const found = await read();
     const [holder, isOwn] = [currentHolder(found), found?.spec.holderIdentity === job.name];
-    if (renewals !== undefined && !isOwn) {
+    // A Lease of release 0.6.0 belongs to a Job, and disappears with that Job.
+    const wasDeleted = found === undefined && Date.now() - renewedAt < DURATION_SECONDS * 1000;
+    if (renewals !== undefined && !isOwn && !wasDeleted) {
       clearInterval(renewals);
       loss = new LeaseLostError(
         `${holder ? `Job ${holder}` : "another Job"} has taken over ${SUBJECT}, so this Job has stopped`,
@@ -119,6 +136,7 @@ export function createOperationsLease(
     const renewTime = microTimeNow();
     const spec = { holderIdentity: job.name, leaseDurationSeconds: DURATION_SECONDS, renewTime };
     await write(found, isOwn ? spec : { ...spec, acquireTime: renewTime });
+    renewedAt = Date.parse(renewTime);
     renewals ??= setInterval(() => void inTurn(takeOrRenew).catch(() => undefined), renewEveryMs).unref();
   }
 

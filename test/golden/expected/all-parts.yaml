@@ -1299,6 +1299,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-0
             - data-kafka-1
             - data-kafka-2
@@ -8455,6 +8463,14 @@ resources:
             - get
             - patch
         - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
             - batch
           resources:
             - jobs
@@ -8826,6 +8842,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes
@@ -9030,6 +9054,8 @@ resources:
       metadata:
         name: kafka-restore-objects-list-0
         namespace: kafka
+        annotations:
+          kafka-platform/revision: ef361493
         labels:
           app: kafka-agent
           app.kubernetes.io/managed-by: pulumi

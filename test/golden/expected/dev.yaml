@@ -383,6 +383,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-0
           resources:
             - persistentvolumeclaims
@@ -3048,6 +3056,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
         - apiGroups:
             - batch
           resources:

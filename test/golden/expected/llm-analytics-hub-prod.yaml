@@ -404,6 +404,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-0
             - data-kafka-1
             - data-kafka-2
@@ -3795,6 +3803,14 @@ resources:
             - get
             - patch
         - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
             - batch
           resources:
             - jobs
@@ -4154,6 +4170,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes

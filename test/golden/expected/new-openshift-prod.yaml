@@ -380,6 +380,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-0
             - data-kafka-1
             - data-kafka-2
@@ -5567,6 +5575,14 @@ resources:
             - get
             - patch
         - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
             - batch
           resources:
             - jobs
@@ -5933,6 +5949,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes
@@ -6127,6 +6151,8 @@ resources:
       metadata:
         name: kafka-restore-objects-list-0
         namespace: kafka
+        annotations:
+          kafka-platform/revision: 49a6aa6e
         labels:
           app: kafka-agent
           app.kubernetes.io/managed-by: pulumi

@@ -402,6 +402,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-0
             - data-kafka-1
             - data-kafka-2
@@ -5559,6 +5567,14 @@ resources:
             - get
             - patch
         - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
             - batch
           resources:
             - jobs
@@ -5927,6 +5943,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes

@@ -401,6 +401,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-0
             - data-kafka-1
             - data-kafka-2
@@ -4596,6 +4604,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
         - apiGroups:
             - batch
           resources:

@@ -383,6 +383,14 @@ resources:
         - apiGroups:
             - ""
           resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
             - data-kafka-kraft-0
             - data-kafka-kraft-1
             - data-kafka-kraft-2
@@ -2782,6 +2790,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-rollout
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
         - apiGroups:
             - batch
           resources:

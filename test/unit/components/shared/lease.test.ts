@@ -19,6 +19,8 @@ interface StoredLease {
   readonly spec: { readonly holderIdentity?: string | null; readonly renewTime: string };
 }
 
+const ACCOUNT = { code: 200, body: { metadata: { uid: "uid-of-the-account" } } };
+
 class LeaseServer {
   stored: StoredLease | undefined;
   isDown = false;
@@ -26,8 +28,10 @@ class LeaseServer {
 
   readonly api: ApiServerClient = {
     namespace: "kafka",
-    send: <T>(method: string, _ref: unknown, body?: unknown) =>
-      Promise.resolve(this.#answer(method, body as StoredLease) as ApiServerResponse<T>),
+    send: <T>(method: string, { plural }: { plural: string }, body?: unknown) =>
+      Promise.resolve(
+        (plural === "leases" ? this.#answer(method, body as StoredLease) : ACCOUNT) as ApiServerResponse<T>,
+      ),
   };
 
   /** Makes the last renewal older. */
@@ -46,9 +50,14 @@ class LeaseServer {
     const { resourceVersion = stored?.metadata.resourceVersion } = body.metadata;
     if (stored && (method === "POST" || resourceVersion !== stored.metadata.resourceVersion))
       return { code: 409, body: {} };
+    if (stored && "ownerReferences" in body.metadata)
+      return { code: 403, body: { message: "cannot set an ownerRef on a resource you can't delete" } };
     const spec = { ...stored?.spec, ...body.spec };
     if (!/\.\d{6}Z$/.test(spec.renewTime)) return { code: 400, body: { message: "expected a MicroTime" } };
-    this.stored = { metadata: { ...body.metadata, resourceVersion: String(++this.#version) }, spec };
+    this.stored = {
+      metadata: { ...stored?.metadata, ...body.metadata, resourceVersion: String(++this.#version) },
+      spec,
+    };
     return { code: 200, body: this.stored };
   }
 }
@@ -78,7 +87,7 @@ describe("the Lease kafka-operations", () => {
     await second.confirm();
     assert.deepEqual(
       [holder(), server.stored?.metadata.ownerReferences.map(({ uid }) => uid)],
-      ["second", ["uid-second"]],
+      ["second", ["uid-of-the-account"]],
     );
   });
 
@@ -99,6 +108,17 @@ describe("the Lease kafka-operations", () => {
     await newer.confirm();
     await newer.release();
     await assert.rejects(older.confirm(), LeaseLostError);
+  });
+
+  it("is created again by its holder if Kubernetes deletes it, unless another Job was faster", async () => {
+    const lease = leaseOf("job");
+    await lease.confirm();
+    server.stored = undefined;
+    await lease.confirm();
+    assert.equal(holder(), "job");
+    server.stored = undefined;
+    await leaseOf("other").confirm();
+    await assert.rejects(lease.confirm(), LeaseLostError);
   });
 
   it("expires a minute after its last renewal", async () => {
