@@ -2,6 +2,7 @@
 import type { CoreV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.ts";
+import { allowLeaseDeletion } from "../../test/support/engine/leaseDeletion.ts";
 import type { Checkout } from "../release.ts";
 import { type RecordEvent, type Stop, watchPodsAndJobs, watchSecrets } from "../roll/observers.ts";
 import type { TimelineEvent } from "../roll/round.ts";
@@ -48,6 +49,7 @@ export function withBenchPlatform<T>(
       const record: RecordEvent = (kind, subject) => {
         events.push({ at: Date.now(), kind, subject });
       };
+      cleanups.push(await allowLeaseDeletion(kubeconfig));
       cleanups.push(await watchPodsAndJobs(kubeconfig, namespace, record));
       for (const watched of Object.values(namespaces)) cleanups.push(await watchSecrets(kubeconfig, watched, record));
       return await work({

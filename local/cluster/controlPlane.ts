@@ -12,6 +12,7 @@ import {
   MACHINE_NODE,
 } from "../layout.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../versions.ts";
+import { STRICT_API_SERVER_FLAGS } from "./admission.ts";
 import { callEmbeddedApiServer } from "./api.ts";
 import { daemonPath } from "./daemons.ts";
 
@@ -80,6 +81,7 @@ export function controlPlaneProcesses(
         `--client-ca-file=${pki("ca.crt")}`,
         `--token-auth-file=${pki("tokens.csv")}`,
         "--authorization-mode=RBAC",
+        ...STRICT_API_SERVER_FLAGS,
         "--service-account-issuer=https://kubernetes.default.svc",
         `--service-account-key-file=${pki("sa.key")}`,
         `--service-account-signing-key-file=${pki("sa.key")}`,

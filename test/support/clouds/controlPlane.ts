@@ -19,6 +19,7 @@ import { parse } from "yaml";
 import { buildGoBinaries, goBinariesFolder } from "../../../local/build/go.ts";
 import { ensureKubernetes, kubernetesFolder } from "../../../local/build/kubernetes.ts";
 import { cacheFolder, withCacheLock } from "../../../local/cache.ts";
+import { STRICT_API_SERVER_FLAGS } from "../../../local/cluster/admission.ts";
 import { daemonPath, ensureDaemons } from "../../../local/cluster/daemons.ts";
 import { runHostCommand } from "../../../local/run.ts";
 import { ApiClient, type Manifest, waitUntil } from "./apiClient.ts";
@@ -208,6 +209,7 @@ export class ControlPlane {
       "--tls-private-key-file=tls.key",
       "--token-auth-file=tokens.csv",
       "--authorization-mode=RBAC",
+      ...STRICT_API_SERVER_FLAGS,
       "--service-account-issuer=https://kubernetes.default.svc",
       "--service-account-key-file=tls.crt",
       "--service-account-signing-key-file=tls.key",

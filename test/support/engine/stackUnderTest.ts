@@ -37,6 +37,7 @@ import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../../local/index.
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
 import { SHORT_LIVED_JVM_OPTIONS } from "../settings/jvmOptions.ts";
+import { allowLeaseDeletion } from "./leaseDeletion.ts";
 
 /** One small broker from the dev environment of the SelfMonitor preset, without the optional components. */
 export const SMALL_STACK_SETTINGS: SettingsInput = {
@@ -152,8 +153,8 @@ export class StackUnderTest {
     return this.#options.configFile;
   }
 
-  /** Gives the engine another kubeconfig, and makes the next stack file name one of its contexts. */
-  selectContext(kubeconfigPath: string, context: string): void {
+  /** Gives the engine another kubeconfig. If `context` is set, the next stack file specifies it. */
+  selectContext(kubeconfigPath: string, context?: string): void {
     this.#options = { ...this.#options, env: { ...this.#options.env, KUBECONFIG: kubeconfigPath } };
     this.#context = context;
   }
@@ -191,7 +192,8 @@ export class StackUnderTest {
   up(change?: SettingsInput, options: deploy.UpOptions = {}, program = deploy): Promise<deploy.UpResult> {
     this.#isFromRelease ||= program !== deploy;
     this.configure(change);
-    return program.up(this.name, { ...this.#options, ...options });
+    const up = () => program.up(this.name, { ...this.#options, ...options });
+    return program === deploy ? up() : allowLeaseDeletion(this.kubeconfig).then((revoke) => up().finally(revoke));
   }
 
   /** Runs the next step of a multi-step change, as `npm run deploy -- next` does. The step edits the stack file. */
