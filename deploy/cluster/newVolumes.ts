@@ -22,7 +22,7 @@ import { LEASE_RULES } from "../../components/shared/jobs/operationsLease.ts";
 import { JOB_OVERHEAD_MS } from "../../components/shared/jobs/rebalance.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
-import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { ignoreStatus, retryApiRequest } from "../../stacks/apiServer/retry.ts";
 import { buildAdminPodSpec, FULL_LOG_LINES, parseJobReport } from "./adminPod.ts";
 import { findIdenticalRunningJob, runOneOffJob, waitForJobResult } from "./cluster.ts";
 import { createLineForwarder, splitJobLog } from "./jobReport.ts";
@@ -47,6 +47,8 @@ export interface VolumeReplacementClient {
 /** Each name is used for the Job, and for the ServiceAccount and Role that exist while the Job runs. */
 const JOB_NAMES = { check: "kafka-volume-check", replace: "kafka-new-volumes" } as const;
 const CHECK_TIMEOUT_MS = 30_000;
+/** A restart of the API server should not interrupt a migration. */
+const API_RETRY_MS = 60_000;
 const DELETION_TIMEOUT_MS = 60_000;
 
 /** Returns RBAC rules that grant access only to the affected objects, by name. A check gets read-only access. */
@@ -76,7 +78,7 @@ export function createVolumeReplacementClient(
   settings: Settings,
   say: (line: string) => void,
 ): VolumeReplacementClient {
-  const { core, apps, rbac, kubeconfig } = createKubernetesClient(access);
+  const { core, apps, rbac, kubeconfig } = createKubernetesClient(access, { retryMs: API_RETRY_MS });
   const { name: namespace, imagePullSecrets } = settings.namespace;
   const set = { namespace, name: settings.names.brokers };
   const readSet = () => apps.readNamespacedStatefulSet(set).catch(ignoreStatus(404));
@@ -143,7 +145,8 @@ export function createVolumeReplacementClient(
       return parseJobReport(result) as VolumeReplacementReport;
     },
     async hasClass(name) {
-      const read = kubeconfig.makeApiClient(StorageV1Api).readStorageClass({ name }).catch(ignoreStatus(404));
+      const storage = kubeconfig.makeApiClient(StorageV1Api);
+      const read = retryApiRequest(() => storage.readStorageClass({ name })).catch(ignoreStatus(404));
       return (await read.then((found) => found !== undefined, ignoreStatus(403))) ?? true;
     },
     async orphanPods() {

@@ -44,7 +44,9 @@ export interface ApiServerClient {
   readonly watch?: (ref: ApiObjectRef, options: ApiWatchOptions) => Promise<void>;
 }
 
-const TIMEOUT_MS = 10_000;
+export const API_REQUEST_TIMEOUT_MS = 10_000;
+/** An API server that has just started rejects valid requests until it has loaded the roles and the ServiceAccounts. */
+const STARTUP_MS = 30_000;
 /** The content type of the request body for each HTTP method. */
 const CONTENT_TYPE_BY_METHOD = {
   GET: undefined,
@@ -60,6 +62,7 @@ const CONTENT_TYPE_BY_METHOD = {
  */
 export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_TOKEN_DIR): ApiServerClient {
   const namespace = readServiceAccountFile(tokenDir, "namespace");
+  let unreachableAt = Number.NEGATIVE_INFINITY;
   const sendApiRequest = async <T>(
     method: keyof typeof CONTENT_TYPE_BY_METHOD,
     ref: ApiObjectRef,
@@ -78,10 +81,13 @@ export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_
       ...options,
       method,
       body: payload,
-      timeout: TIMEOUT_MS,
+      timeout: API_REQUEST_TIMEOUT_MS,
     }).catch((error: unknown) => {
+      unreachableAt = Date.now();
       throw new TransientError(`the API server: ${(error as Error).message}`);
     });
+    if ([401, 403].includes(code) && Date.now() - unreachableAt < STARTUP_MS)
+      throw new TransientError(`the API server answered ${code} shortly after it was unreachable`);
     try {
       return { code, body: JSON.parse(text) as ApiServerResponse<T>["body"] };
     } catch {

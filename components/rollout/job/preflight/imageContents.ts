@@ -55,9 +55,13 @@ export async function readCheckedPods(api: ApiServerClient, apps: readonly strin
   });
 }
 
+/** An admission policy may have pinned the declared tag to a digest. An image from another registry proves nothing. */
+export const runsImage = (running: string | undefined, declared: string): boolean =>
+  running === declared || running?.startsWith(`${declared}@`) === true;
+
 /** Removes the needs that a working container of the same image already has. */
 export function withoutProvenNeeds(checked: ImageToCheck, ready: readonly ReadyContainer[]): ImageToCheck {
-  const proven = ready.flatMap(({ image, words }) => (image === checked.image ? words : []));
+  const proven = ready.flatMap(({ image, words }) => (runsImage(image, checked.image) ? words : []));
   const needs = Object.entries(checked.needs ?? {}).filter(([need]) => !proven.includes(need));
   return { ...checked, needs: Object.fromEntries(needs) };
 }

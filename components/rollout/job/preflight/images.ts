@@ -28,6 +28,7 @@ import {
   type ImageToCheck,
   readCheckedPods,
   readFailure,
+  runsImage,
   withoutProvenNeeds,
 } from "./imageContents.ts";
 
@@ -86,7 +87,7 @@ function newImages({ images, nodeSelector }: ImageCheckSpec, pods: readonly Chec
     Object.entries(nodeSelector).every(([label, value]) => pod.nodeSelector[label] === value);
   // A pool may have its own node selector, so its pods count once other pods have proved the selector of the check.
   const used = pods.some((pod) => hasSelector(pod) && pod.images.length > 0) ? pods.flatMap((pod) => pod.images) : [];
-  return images.map(({ image }) => image).filter((image) => !used.includes(image));
+  return images.map(({ image }) => image).filter((image) => !used.some((other) => runsImage(other, image)));
 }
 
 /**

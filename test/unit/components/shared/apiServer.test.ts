@@ -53,6 +53,19 @@ describe("the agent's Kubernetes API client", () => {
     ]);
   });
 
+  it("treats a missing permission as temporary only if the API server has just been unreachable", async () => {
+    const env = { ...api.env };
+    const { send } = createInClusterApiClient(env, api.access);
+    answer = { status: 403, body: {} };
+    assert.equal((await send("GET", CLAIM)).code, 403);
+    const stopped = await startTlsApi(() => answer);
+    await stopped.stop();
+    Object.assign(env, stopped.env);
+    await assert.rejects(send("GET", CLAIM), /ECONNREFUSED/);
+    Object.assign(env, api.env);
+    await assert.rejects(send("GET", CLAIM), TransientError);
+  });
+
   it("rejects a server certificate that the cluster's CA has not signed, before it sends the token", async () => {
     const otherCluster = await startTlsApi(() => answer);
     try {

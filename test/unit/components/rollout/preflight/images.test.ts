@@ -62,6 +62,12 @@ describe("the image check", () => {
     assert.deepEqual([problems, scaled], ["", [0]]);
   });
 
+  it("recognises a running image that a policy has pinned to a digest, but not one from another registry", async () => {
+    const isPulled = async (image: string) =>
+      (await check({}, "kafka:1", [podWithContainer({ image }, true, { pool: "kafka" })])).scaled.includes(1);
+    assert.deepEqual([await isPulled("kafka:1@sha256:0123"), await isPulled("mirror.test/kafka:1")], [false, true]);
+  });
+
   it("trusts the image of a pool with its own node selector only if another pod has the selector of the check", async () => {
     const pooled = podWithContainer({ image: "tool:1" }, true, { disk: "fast" });
     const checkStatus = () => waiting("RunContainerError");
