@@ -6,6 +6,8 @@ export const REPAIR_NAME = "kafka-restore-objects";
 /** The ConfigMap to which a deployment writes its revision before it changes anything else. */
 export const DEPLOYMENT_MARKER_NAME = "kafka-deployment";
 export const REVISION_KEY = "revision";
+/** Repeats the revision of the list's first Secret, so that `status` need not read the Secret's data. */
+export const REVISION_ANNOTATION = "kafka-platform/revision";
 
 /**
  * The ConfigMap that exists while the stack is paused. Neither Pulumi nor a GitOps tool owns it, so neither removes it.

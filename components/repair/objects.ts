@@ -10,7 +10,7 @@ import { type ComponentSpec, objectIds, type PlatformObject } from "../shared/ob
 import { repairAccountObjects } from "./account.ts";
 import { restoreObjectsCommand } from "./job/index.ts";
 import { LIST_KEY, PARTS_KEY } from "./job/objectList.ts";
-import { DEPLOYMENT_MARKER_NAME, listSecretName, REPAIR_NAME, REVISION_KEY } from "./names.ts";
+import { DEPLOYMENT_MARKER_NAME, listSecretName, REPAIR_NAME, REVISION_ANNOTATION, REVISION_KEY } from "./names.ts";
 import { listRepairTargets } from "./targets.ts";
 
 const SCHEDULE = "*/2 * * * *";
@@ -49,6 +49,7 @@ export function repairObjects(context: PlatformContext, earlier: readonly Compon
     id: `list-${part}`,
     name: listSecretName(part),
     labels,
+    ...(part === 0 && { annotations: { [REVISION_ANNOTATION]: revision } }),
     body: { data: { ...data, [LIST_KEY]: deferred(listPartDeferredKey(part)) } },
     after: objectIds(after),
   });

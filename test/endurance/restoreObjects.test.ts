@@ -185,8 +185,8 @@ describe("the repair between deployments", function () {
     );
     await edit(CLIENT_CONFIG, "metadata/labels/app", "other");
     const { succeeded, log } = await runRepair(platform);
-    assert.match(log, /^ConfigMap \S+ has other values from Pulumi than the last finished deployment listed/);
-    assert.equal(succeeded, false);
+    assert.ok(succeeded, log);
+    assert.notEqual(await valueAt(CLIENT_CONFIG, "metadata/labels/app"), "other");
     assert.equal(await valueAt(CLIENT_CONFIG, "data/ADDED"), "yes");
     await platform.up(LISTENER);
     await assertRepairsNothing();
@@ -211,6 +211,7 @@ describe("the repair between deployments", function () {
       await edit(CLIENT_CONFIG, "metadata/labels/app", "other");
       assert.match(await repair(), /^Nothing is repaired now, because a deployment has not finished\.\n$/);
       assert.equal((await platform.stack.run("cancel", "--yes")).code, 0);
+      assert.doesNotMatch(JSON.stringify((await platform.preview(change)).warnings), /Another deployment/);
 
       const deployment = { isRunning: true };
       const logs: string[] = [];

@@ -11,6 +11,7 @@ import {
   REVISION_KEY,
 } from "../names.ts";
 import type { LiveObject } from "./compare.ts";
+import { findDeploymentStart } from "./marker.ts";
 import {
   describeObject,
   LIST_FORMAT,
@@ -127,8 +128,7 @@ export async function findReasonToWait(api: ApiServerClient, { revision }: ListH
   if (pause !== undefined) return `the stack is paused (${pause.data?.[PAUSE_REASON_KEY] ?? "no reason was given"})`;
   // A missing marker is in the list like any other object.
   if ((marker?.data?.[REVISION_KEY] ?? revision) === revision) return undefined;
-  const begun = Math.max(...(marker?.metadata.managedFields ?? []).map(({ time = "" }) => Date.parse(time) || 0));
-  if (Date.now() - begun < MAX_DEPLOYMENT_HOURS * HOUR_MS) return "a deployment has not finished";
+  if (Date.now() - findDeploymentStart(marker) < MAX_DEPLOYMENT_HOURS * HOUR_MS) return "a deployment has not finished";
   throw new Error(
     `Nothing has been repaired for more than ${MAX_DEPLOYMENT_HOURS} hours, because a deployment has not finished. Unless it is still running, run \`up --refresh\`.`,
   );
@@ -152,10 +152,13 @@ export async function recordEvent(api: ApiServerClient, object: LiveObject, repa
   responseBodyOrThrow(response, `the Event for ${repair.object}`);
 }
 
+export const readReport = async (api: ApiServerClient): Promise<RepairReport> =>
+  parseRepairReport((await readObject(api, coreAddress(api, "ConfigMap", REPAIR_NAME)))?.data);
+
 /** Adds a run to the report, unless it has nothing new. Kubernetes deletes the report together with the list. */
 export async function saveReport(api: ApiServerClient, { secret }: ListHead, run: RepairReport): Promise<void> {
   const address = coreAddress(api, "ConfigMap", REPAIR_NAME);
-  const earlier = parseRepairReport((await readObject(api, address))?.data);
+  const earlier = await readReport(api);
   const text = JSON.stringify(extendRepairReport(earlier, run));
   if (text === JSON.stringify(earlier)) return;
   const { name, uid, labels } = secret.metadata;

@@ -3,20 +3,39 @@ import { inspectObject } from "../../../../components/repair/job/inspect.ts";
 import type { ListedObject } from "../../../../components/repair/job/objectList.ts";
 import type { ApiServerClient } from "../../../../components/shared/runtime/apiServer.ts";
 
-describe("the repair's remedy for an edited StatefulSet", () => {
-  it("says how to keep the edit before it says how to undo it", async () => {
-    const manifest = {
-      apiVersion: "apps/v1",
-      kind: "StatefulSet",
-      metadata: { name: "kafka", namespace: "kafka" },
-      spec: { replicas: 3 },
-    };
-    const address = { api: "apis/apps/v1", plural: "statefulsets", kind: "StatefulSet", namespace: "kafka" };
-    const listed = { ...address, name: "kafka", ifMissing: "create", ifEdited: "fail", manifest } as ListedObject;
-    const send = (method: string) =>
-      Promise.resolve({ code: 200, body: method === "GET" ? { ...manifest, spec: { replicas: 4 } } : manifest });
-    const finding = await inspectObject({ namespace: "kafka", send } as unknown as ApiServerClient, listed);
-    assert.ok(finding.type === "problem");
-    assert.match(finding.message, /replicas\. To keep the edit, write it into the stack file and run `up`\. To undo/);
+const PULUMI = "pulumi-kubernetes-repair";
+const REPLICAS = { "f:spec": { "f:replicas": {} } };
+
+/** Inspects a workload that another manager has scaled from three replicas to four. */
+function inspectScaled(kind: string, ifEdited: string, owner: object) {
+  const metadata = { name: "kafka", namespace: "kafka" };
+  const manifest = { apiVersion: "apps/v1", kind, metadata, spec: { replicas: 3 } };
+  const listed = { api: "apis/apps/v1", plural: "", kind, ...metadata, ifMissing: "create", ifEdited, manifest };
+  const stored = (replicas: number, entry: object) => ({
+    ...manifest,
+    metadata: { ...metadata, managedFields: [{ ...entry, fieldsV1: REPLICAS }] },
+    spec: { replicas },
+  });
+  const send = (method: string) =>
+    Promise.resolve({ code: 200, body: method === "GET" ? stored(4, owner) : stored(3, { manager: PULUMI }) });
+  return inspectObject({ namespace: "kafka", send } as unknown as ApiServerClient, listed as ListedObject, () => false);
+}
+
+describe("the repair's verdict on a scaled workload", () => {
+  it("says how to keep the edit of a StatefulSet before it says how to undo it, whoever has scaled it", async () => {
+    for (const manager of ["kubectl", "k3s"]) {
+      const [finding] = await inspectScaled("StatefulSet", "fail", { manager, subresource: "scale" });
+      assert.ok(finding?.type === "problem");
+      assert.match(finding.message, /replicas\. To keep the edit, write it into the stack file and run `up`\. To undo/);
+    }
+  });
+
+  it("leaves a Deployment to an autoscaler of any name, but not to a person's tool", async () => {
+    const isRepaired = async (manager: string) =>
+      (await inspectScaled("Deployment", "restore", { manager, subresource: "scale" })).length > 0;
+    for (const manager of ["kube-controller-manager", "k3s", "vpa-recommender", "keda", "ocean-controller"])
+      assert.equal(await isRepaired(manager), false, manager);
+    for (const manager of ["kubectl", "oc", "k9s", "node-fetch", "Mozilla"])
+      assert.equal(await isRepaired(manager), true, manager);
   });
 });
