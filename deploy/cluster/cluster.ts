@@ -14,6 +14,7 @@ import { formatDuration } from "../../kafka/values/units.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { describeApiError, ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { findAgentStatus } from "./logs/agentContainer.ts";
 import { type ContainerLog, findUnreadyContainer, readContainerLog } from "./logs/containerLog.ts";
 import { describeContainerState, readContainerLogLines } from "./logs/containerReport.ts";
 
@@ -235,8 +236,9 @@ export async function runOneOffJob(
   };
   await batch.createNamespacedJob({ namespace, body: body as V1Job }).catch(ignoreStatus(409));
   const result = await waitForJobResult(access, { ...run, job });
+  // If the deletion fails, Kubernetes removes the Job after an hour.
   if (remove)
-    await batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }).catch(ignoreStatus(404));
+    await batch.deleteNamespacedJob({ namespace, name: job, propagationPolicy: "Background" }).catch(() => undefined);
   return result;
 }
 
@@ -278,7 +280,7 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
         const podLog = items[0]
           ? await readFinalJobLog(logs, items[0], readLog)
           : "the Job's pod was deleted, or was never created";
-        const exitCode = items[0]?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode;
+        const exitCode = items[0] && findAgentStatus(items[0])?.state?.terminated?.exitCode;
         const tooLong =
           status?.reason === DEADLINE_EXCEEDED ||
           (found.status?.conditions ?? []).some((condition) => condition.reason === DEADLINE_EXCEEDED);

@@ -1,4 +1,7 @@
-/** Explains containers that cannot be pulled, run out of memory or keep crashing. Pulumi keeps waiting for their pods without a remedy. */
+/**
+ * Explains containers that cannot be pulled, run out of memory, keep crashing or keep a Job from finishing. Pulumi keeps
+ * waiting for their pods without a remedy.
+ */
 import { isConnectorRestartsName } from "../../components/connect/autoRestart.ts";
 import {
   type ContainerStatus,
@@ -40,8 +43,22 @@ interface Pod {
 const RAISE_SIDECAR_MEMORY = "Raise agent.sidecarResources.limits.memory";
 const STOP_FIRST = "If a deployment is waiting for this pod, stop it first.";
 
-export function diagnoseContainers({ metadata, spec, status }: Pod): ContainerFailure[] {
-  if (metadata?.deletionTimestamp !== undefined) return [];
+export const diagnoseContainers = (pod: Pod): ContainerFailure[] =>
+  pod.metadata?.deletionTimestamp === undefined ? [...findInjectedContainers(pod), ...findFailures(pod)] : [];
+
+/** The pods of the platform's Jobs have one container. The preview finds others only if it may create pods in a dry run. */
+function findInjectedContainers({ metadata, status }: Pod): ContainerFailure[] {
+  const [job, statuses] = [metadata?.labels?.["job-name"], status?.containerStatuses ?? []];
+  if (job === undefined || !statuses.some(({ state }) => state?.terminated)) return [];
+  return statuses
+    .filter(({ state }) => state?.running)
+    .map(({ name = "" }) => ({
+      text: `Job ${job} cannot finish, because the cluster has added the container ${name}, which keeps running. Let the injector add a native sidecar instead, or exempt the platform's Jobs from it, and deploy again. ${STOP_FIRST}`,
+      isUrgent: false,
+    }));
+}
+
+function findFailures({ metadata, spec, status }: Pod): ContainerFailure[] {
   const { name = "", namespace = "", labels = {} } = metadata ?? {};
   const app = labels["app"] ?? "";
   const section = SETTINGS_SECTION_BY_APP[app];

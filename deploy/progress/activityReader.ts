@@ -4,6 +4,7 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { platformPodSelector } from "../../components/shared/labels.ts";
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
+import { findAgentContainer } from "../cluster/logs/agentContainer.ts";
 import type { Activity } from "../engine/results.ts";
 import { describeDeploymentRollout, describeStatefulSetRollout, parseJobActivity } from "./activity.ts";
 import type { WatchedWorkload } from "./activityWatch.ts";
@@ -31,7 +32,7 @@ export async function readWorkloadActivity(
     return describeStatefulSetRollout(set, owned, restarting);
   }
   const pod = (await listPods({ "job-name": name })).find(({ status }) => status?.phase === "Running");
-  const [podName, container] = [pod?.metadata?.name, pod?.spec?.containers[0]?.name];
+  const [podName, container] = [pod?.metadata?.name, pod && findAgentContainer(pod)];
   if (podName === undefined || container === undefined) return {};
   const readLog = async (range: { readonly tailLines?: number } = {}): Promise<string> =>
     clean(toTextLog(await core.readNamespacedPodLog({ namespace, name: podName, container, ...range })));

@@ -10,6 +10,7 @@ import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { driftCronJobName } from "../../components/topics/names.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { redactLikelySecrets } from "../../kafka/values/redaction.ts";
+import { listInitStatuses } from "../cluster/logs/agentContainer.ts";
 import { describeExit, lastExitOf } from "../cluster/logs/containerExit.ts";
 import type { StatusContext } from "./context.ts";
 import type { Deployment } from "./deployed.ts";
@@ -138,7 +139,7 @@ const deleteCommand = (jobs: readonly V1Job[], { kubectl }: StatusContext): stri
 function readFailureMessage(job: V1Job, pods: readonly V1Pod[], { kubectl }: StatusContext): string[] {
   const [exit] = pods
     .filter(({ metadata }) => metadata?.ownerReferences?.some(({ uid }) => uid === job.metadata?.uid))
-    .flatMap(({ status }) => [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])])
+    .flatMap((pod) => [...listInitStatuses(pod), ...(pod.status?.containerStatuses ?? [])])
     .flatMap((container) => lastExitOf(container) ?? [])
     .filter(({ exitCode }) => exitCode !== 0)
     .sort((a, b) => (b.finishedAt?.getTime() ?? 0) - (a.finishedAt?.getTime() ?? 0));

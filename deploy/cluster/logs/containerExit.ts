@@ -1,9 +1,8 @@
 /** Describes why a container stopped, from its exit code and the end of its log. */
 
-import { stripVTControlCharacters } from "node:util";
 import type { CoreV1Api, V1ContainerStateTerminated, V1ContainerStatus } from "@kubernetes/client-node";
+import { findCauseInLog } from "../../../components/shared/logs/crashCause.ts";
 import { toTextLog } from "../../../components/shared/logs/textLog.ts";
-import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
 import { readContainerLog } from "./containerLog.ts";
 import { withoutPluginText } from "./workerLog.ts";
 
@@ -13,15 +12,6 @@ const KILLED_EXIT_CODE = 137;
 const TERMINATED_EXIT_CODE = 143;
 /** Kafka logs its shutdown after the error, so the error can be far from the end. */
 export const CRASH_LOG_LINES = 300;
-const MAX_LINE_LENGTH = 240;
-
-/** The lines that explain a crash, with the most specific kind first. The start scripts print the first kind. */
-const CAUSE_PATTERNS = [
-  /^refused: (.+)/,
-  /^(Unrecognized .+|Invalid .+|Error opening .+|Too small .+|Initial heap size .+)/,
-  /^(?:Caused by: |Exception in thread "[^"]*" )?(?:[a-z]\w*\.)+([\w$]*(?:Exception|Error): .+)/,
-  /\b(?:ERROR|FATAL) (.+?)(?: \([\w.$]+\))?$/,
-];
 
 export const lastExitOf = ({ state, lastState }: V1ContainerStatus): V1ContainerStateTerminated | undefined =>
   state?.terminated ?? lastState?.terminated;
@@ -31,20 +21,6 @@ export function describeExit({ exitCode, reason }: V1ContainerStateTerminated): 
   if (reason === "OOMKilled") return "ran out of memory";
   if (exitCode === TERMINATED_EXIT_CODE) return "was stopped by SIGTERM";
   return exitCode === KILLED_EXIT_CODE ? "was killed" : `exited with code ${exitCode}`;
-}
-
-/** Returns a log's lines without secrets and colours. Shorten a log only afterwards, because a private key spans many lines. */
-export const toSafeLogLines = (log: string): string[] =>
-  redactSecretsInText(stripVTControlCharacters(log))
-    .split(/[\r\n]+/)
-    .filter((line) => line.trim() !== "");
-
-/** Returns the line that most likely explains why a log ends. In a Java stack trace, that is the innermost cause. */
-export function findCauseInLog(log: string): string | undefined {
-  const newestFirst = toSafeLogLines(log).reverse();
-  const causes = CAUSE_PATTERNS.flatMap((pattern) => newestFirst.flatMap((line) => pattern.exec(line)?.[1] ?? []));
-  const cause = (causes[0] ?? newestFirst[0])?.trim();
-  return cause !== undefined && cause.length > MAX_LINE_LENGTH ? `${cause.slice(0, MAX_LINE_LENGTH)}…` : cause;
 }
 
 /** Without the permission to read logs, it uses the few lines that the kubelet has copied into the pod's status. */

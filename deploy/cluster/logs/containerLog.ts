@@ -3,6 +3,7 @@
 import type { CoreV1Api, V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
 import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { describeApiError } from "../../../stacks/apiServer/retry.ts";
+import { listInitStatuses } from "./agentContainer.ts";
 
 export interface ContainerLogRequest {
   readonly namespace: string;
@@ -50,9 +51,12 @@ export async function readWaitReason(core: CoreV1Api, request: ContainerLogReque
  * Returns the container that keeps a pod from being ready. A container that has stopped or cannot start comes before a
  * running container, which may only be waiting for it.
  */
-export function findUnreadyContainer({ spec, status }: V1Pod): V1ContainerStatus | undefined {
+export function findUnreadyContainer(pod: V1Pod): V1ContainerStatus | undefined {
+  const { spec, status } = pod;
   const isUnready = ({ ready }: V1ContainerStatus): boolean => !ready;
-  const init = status?.initContainerStatuses?.filter(isUnready).find(({ state }) => state?.terminated?.exitCode !== 0);
+  const init = listInitStatuses(pod)
+    .filter(isUnready)
+    .find(({ state }) => state?.terminated?.exitCode !== 0);
   // The kubelet sorts these statuses by name, but the pod's own server is the first container of the spec.
   const position = ({ name }: V1ContainerStatus): number => spec?.containers.findIndex((one) => one.name === name) ?? 0;
   const others = (status?.containerStatuses ?? []).filter(isUnready).toSorted((a, b) => position(a) - position(b));

@@ -1,10 +1,11 @@
 /** Describes a container that is not ready, with the end of its log. */
 
 import type { CoreV1Api, V1ContainerStateTerminated, V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
+import { findCauseInLog, toSafeLogLines } from "../../../components/shared/logs/crashCause.ts";
 import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { printable } from "../../../kafka/values/messageText.ts";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
-import { CRASH_LOG_LINES, describeExit, findCauseInLog, toSafeLogLines } from "./containerExit.ts";
+import { CRASH_LOG_LINES, describeExit } from "./containerExit.ts";
 import { readContainerLog } from "./containerLog.ts";
 import { withoutPluginText } from "./workerLog.ts";
 

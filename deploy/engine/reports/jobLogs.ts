@@ -3,6 +3,7 @@
 import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { completeCommands } from "../../../kafka/values/commandLine.ts";
 import type { KubernetesClient } from "../../../stacks/apiServer/client.ts";
+import { findAgentContainer } from "../../cluster/logs/agentContainer.ts";
 import type { ContainerLog } from "../../cluster/logs/containerLog.ts";
 import { isApplyingStep, isReconcileJob } from "../../progress/stepWords.ts";
 import type { EngineOptions } from "../engine.ts";
@@ -45,7 +46,7 @@ async function readSuccessfulLog({ core }: KubernetesClient, namespace: string, 
   const { items } = await core.listNamespacedPod({ namespace, labelSelector: `job-name=${job}` });
   // A Job has several pods if one was evicted.
   const pod = items.find(({ status }) => status?.phase === "Succeeded");
-  const [name, container] = [pod?.metadata?.name, pod?.spec?.containers[0]?.name];
+  const [name, container] = [pod?.metadata?.name, pod && findAgentContainer(pod)];
   if (name === undefined) return "";
   return toTextLog(await core.readNamespacedPodLog({ namespace, name, ...(container ? { container } : {}) }));
 }

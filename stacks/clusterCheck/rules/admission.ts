@@ -66,6 +66,7 @@ export function admissionProblems(input: ClusterRuleInput): ClusterProblem[] {
     ...namespaceRefusalProblems(namespaceRefusal),
     ...refusals,
     ...(isSccUnreported ? [FIXED_USER_WARNING] : []),
+    ...injectedContainerProblems(input),
     ...changedResourceProblems(input),
   ];
 }
@@ -149,6 +150,38 @@ const namespaceRefusalProblems = (message: string | undefined): ClusterProblem[]
           remedy: "create the namespace as the message asks, and set namespace.create=false",
         },
       ];
+
+/**
+ * A Job ends only when all its containers have exited. The Jobs already opt out of the common service meshes, and the
+ * kubelet stops a native sidecar, which is an init container.
+ */
+function injectedContainerProblems({ facts, settings }: ClusterRuleInput): ClusterProblem[] {
+  const { dryRuns = [], isElsewhere = false } = facts.admission ?? {};
+  const injected = dryRuns
+    .filter(({ workload }) => workload.kind === "Job" || workload.kind === "CronJob")
+    .flatMap(({ workload, admitted = [] }) =>
+      admitted
+        .filter(({ name }) => !workload.template.spec.containers.some((container) => container.name === name))
+        .map(({ name = "" }) => ({
+          name,
+          title: workloadTitle(workload),
+          app: workload.template.metadata?.labels?.["app"] ?? "",
+        })),
+    );
+  if (injected.length === 0) return [];
+  const distinct = (key: "name" | "title" | "app"): string[] => [...new Set(injected.map((each) => each[key]))];
+  return [
+    {
+      rule: "job-sidecar-injected",
+      // The namespace default may have other policies than the new namespace.
+      severity: isElsewhere ? "warning" : "error",
+      path: "namespace.name",
+      found: `the container ${summarizeList(distinct("name"))}, which the cluster adds to the pods of ${summarizeList(distinct("title"))}`,
+      expected: "no added container, because a Job never finishes while one of its containers runs",
+      remedy: `let the injector add a native sidecar instead, or exempt the pods in namespace ${settings.namespace.name} that match "app in (${distinct("app").join(",")})"`,
+    },
+  ];
+}
 
 function changedResourceProblems(input: ClusterRuleInput): ClusterProblem[] {
   const { dryRuns = [], isElsewhere = false } = input.facts.admission ?? {};

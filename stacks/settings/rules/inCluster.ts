@@ -216,6 +216,13 @@ export const CLUSTER_RULES = [
       "The cluster's admission policies must accept each new or changed workload, and its pods and claims, in a dry run.",
   },
   {
+    id: "job-sidecar-injected",
+    severity: "error",
+    overridable: true,
+    summary:
+      "The cluster must not add a container to the pods of Jobs, except as a native sidecar. Override this rule if the container exits by itself.",
+  },
+  {
     id: "admission-changes-resources",
     severity: "warning",
     overridable: true,

@@ -1,5 +1,6 @@
 /** Describes the pod of a broker, a controller or a ZooKeeper member as the restart loop sees it. */
 import type { V1Pod } from "@kubernetes/client-node";
+import { findCauseInLog } from "../../../shared/logs/crashCause.ts";
 import { toTextLog } from "../../../shared/logs/textLog.ts";
 import type { KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
 import { type ContainerStatus, isContainerFailing, ranOutOfMemory } from "../../../shared/runtime/containerState.ts";
@@ -76,6 +77,6 @@ function describeFailure(container: ContainerStatus): string {
   const { reason = "CrashLoopBackOff", message = reason } = state?.waiting ?? {};
   if (reason !== "CrashLoopBackOff") return `cannot start its container ${name}: ${message}`;
   const { exitCode = 0, message: log = "" } = state?.terminated ?? lastState?.terminated ?? {};
-  const lastLines = toTextLog(log).trim().split("\n").slice(-3).join(" ").slice(-400);
-  return `keeps crashing: its container ${name} exited with code ${exitCode}${lastLines === "" ? "" : ` (${lastLines})`}`;
+  const cause = findCauseInLog(toTextLog(log));
+  return `keeps crashing: its container ${name} exited with code ${exitCode}${cause === undefined ? "" : ` (${cause})`}`;
 }

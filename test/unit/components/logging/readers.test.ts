@@ -66,10 +66,7 @@ describe("a JSON log", () => {
     const state = { waiting: { reason: "CrashLoopBackOff" } };
     const container = { name: "kafka", restartCount: 3, state, lastState: { terminated: { exitCode: 1, message } } };
     const pod = { metadata: { uid: "a" }, status: { containerStatuses: [container] } } as unknown as PodJson;
-    assert.match(
-      readPodStatus(pod).condition,
-      /code 1 \(Unrecognized VM option 'Typo' Error: Could not create the JVM\.\)$/,
-    );
+    assert.match(readPodStatus(pod).condition, /code 1 \(Unrecognized VM option 'Typo'\)$/);
   });
 
   it("does not reveal the text of a Connect plugin", async () => {

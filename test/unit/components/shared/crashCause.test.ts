@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { findCauseInLog } from "../../../../deploy/cluster/logs/containerExit.ts";
+import { findCauseInLog } from "../../../../components/shared/logs/crashCause.ts";
 
 const logged = (text: string): string => `[2026-03-01 10:00:00,000] ${text} (kafka.Kafka$)`;
 
