@@ -14,6 +14,7 @@ import type { WatchOptions } from "./clusterWatchers.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
 import { DataLossError, DeployError, NotApprovedError } from "./errors.ts";
 import { cancelKilledOperation, type PreparedStack, prepareStackForDeployment } from "./killed/cleanup.ts";
+import { isKnownToBeUnlocked } from "./killed/stackLock.ts";
 import { withProgramProcess } from "./programProcess.ts";
 import type { OperationResult, Outputs, Step, UpResult } from "./results.ts";
 import { type DeployOptions, findCachedPreview, type RunOptions, runOperation } from "./runOperation.ts";
@@ -59,7 +60,7 @@ function assertStackFileExists(stack: string, { workDir, configFile }: DeployOpt
 
 /**
  * Returns what a deployment would do, without changing anything.
- * @param prepared is passed only by the `up` command, which has already opened the stack and read its state
+ * @param prepared is passed only by the `up` command, which has already opened the stack and checked its lock
  */
 export async function preview(
   stack: string,
@@ -67,7 +68,8 @@ export async function preview(
   prepared: PreparedStack = {},
 ): Promise<OperationResult> {
   assertStackFileExists(stack, options);
-  const runningDeployment = findRunningDeploymentWarnings(stack, options, prepared.state);
+  const isUnlocked = prepared.opened !== undefined || isKnownToBeUnlocked(stack, options);
+  const runningDeployment = isUnlocked ? [] : findRunningDeploymentWarnings(stack, options);
   const result = await withProgramProcess(options, (programOptions) =>
     runPreviewWithKafka(stack, programOptions, prepared),
   );

@@ -1,6 +1,8 @@
 /** Reads and writes the ConfigMap that marks a stack as paused. */
+import { randomUUID } from "node:crypto";
 import type { CoreV1Api, V1ConfigMap, V1DeleteOptions } from "@kubernetes/client-node";
 import { PAUSE_CONFIG_MAP_NAME, PAUSE_REASON_KEY } from "../../components/repair/names.ts";
+import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
 
@@ -23,6 +25,8 @@ export interface PauseLocation {
   readonly namespace: string;
 }
 
+export type WritablePauseLocation = PauseLocation & Pick<KubernetesClient, "applyConfigMap">;
+
 export async function readPause(location: PauseLocation): Promise<Pause | undefined> {
   const found = await readConfigMap(location);
   return found && toPause(found);
@@ -32,24 +36,35 @@ export async function readPause(location: PauseLocation): Promise<Pause | undefi
  * Creates the ConfigMap unless it exists. A person takes over the pause of a command, so that the command does not end it.
  * @returns the pause that is in effect afterwards
  */
-export async function writePause(location: PauseLocation, { reason, command }: PauseRequest): Promise<Pause> {
+export async function writePause(location: WritablePauseLocation, { reason, command }: PauseRequest): Promise<Pause> {
   const { core, namespace } = location;
   const name = PAUSE_CONFIG_MAP_NAME;
   const data = { [PAUSE_REASON_KEY]: reason, ...(command === undefined ? {} : { [COMMAND_KEY]: command }) };
   for (;;) {
     const found = await readConfigMap(location);
     if (found && (command !== undefined || toPause(found).command === undefined)) return toPause(found);
-    const plain: unknown = { metadata: found ? found.metadata : { name }, data };
+    const plain: unknown = { apiVersion: "v1", kind: "ConfigMap", metadata: found ? found.metadata : { name }, data };
     const body = plain as V1ConfigMap;
     const request = found
       ? core.replaceNamespacedConfigMap({ namespace, name, body }).catch(ignoreStatus(404))
-      : core.createNamespacedConfigMap({ namespace, body });
+      : createConfigMap(location, body);
     const written = await request
       .catch(ignoreStatus(CONFLICT))
       .catch(explainForbidden(`${found ? "update" : "create"} configmaps`, namespace));
     if (written) return toPause(written);
   }
 }
+
+/**
+ * An account whose Role is limited to the ConfigMap's name can create it only by server-side apply, and an account without
+ * `patch` only by a plain request. Each apply has its own field manager, so that it conflicts with another pause.
+ */
+const createConfigMap = async (
+  { core, applyConfigMap, namespace }: WritablePauseLocation,
+  body: V1ConfigMap,
+): Promise<V1ConfigMap> =>
+  (await core.createNamespacedConfigMap({ namespace, body }).catch(ignoreStatus(403))) ??
+  applyConfigMap({ namespace, name: PAUSE_CONFIG_MAP_NAME, body, fieldManager: `kafka-platform-${randomUUID()}` });
 
 /**
  * Deletes the ConfigMap.

@@ -3,7 +3,7 @@ import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import type { EngineOptions } from "../engine/engine.ts";
-import { deletePause, type Pause, type PauseLocation, type PauseRequest, writePause } from "./configMap.ts";
+import { deletePause, type Pause, type PauseRequest, type WritablePauseLocation, writePause } from "./configMap.ts";
 import { requestReconciliation } from "./operatorStack.ts";
 import { waitForRunningRepair } from "./runningRepair.ts";
 
@@ -61,10 +61,10 @@ export async function resumePlatform(target: PauseTarget): Promise<ResumeResult>
   return { ended, reconciliationRequested: await requestReconciliation(target, target.say) };
 }
 
-export const locatePause = ({ access, namespace }: PauseTarget): PauseLocation => ({
-  core: createKubernetesClient(access).core,
-  namespace,
-});
+export function locatePause({ access, namespace }: PauseTarget): WritablePauseLocation {
+  const { core, applyConfigMap } = createKubernetesClient(access);
+  return { core, applyConfigMap, namespace };
+}
 
 function resolveTarget(stack: string, options: ResumeOptions): PauseTarget {
   const { access, settings } = resolveStackAccess(stack, options);

@@ -31,18 +31,11 @@ export function determineProgress(
   return recorded === "finished" && history && hasFailedPartway(state, history) ? "unfinished" : recorded;
 }
 
-/**
- * Returns a warning if another deployment is running. If the state cannot be read, the preview itself reports that.
- * @param knownState the stack's state, if the caller has just read it
- */
-export async function findRunningDeploymentWarnings(
-  stack: string,
-  options: EngineOptions,
-  knownState?: ExportedState,
-): Promise<Message[]> {
+/** Returns a warning if another deployment is running. If the state cannot be read, the preview itself reports that. */
+export async function findRunningDeploymentWarnings(stack: string, options: EngineOptions): Promise<Message[]> {
   const query = { ...options, timeoutMs: PREVIEW_TIMEOUT_MS };
   try {
-    const state = knownState ?? (await exportState(stack, query));
+    const state = await exportState(stack, query);
     if (!hasOpenSteps(state) || !isRunning(state, await readHistory(stack, query))) return [];
   } catch {
     return [];

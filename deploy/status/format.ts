@@ -189,10 +189,16 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
     ["Last backup", backups.length === 0 && hasSeen(/backups/) ? "none, backups are not enabled" : undefined],
     ["Components", components.map(({ name, ready, replicas }) => `${name} ${ready}/${replicas}`).join(", ")],
     ["Deployment", DEPLOYMENT_TEXTS[deployment]],
-    ["Repair", status.repair?.state],
+    ["Repair", formatRepair(status)],
     ["Under way", changes.length === 0 && hasSeenChanges ? "no changes" : undefined],
   ];
   return alignTableRows(rows.flatMap(([label, text]) => (text ? [[label, text]] : [])));
+}
+
+function formatRepair({ repair, checkedAt }: PlatformStatus): string | undefined {
+  if (repair?.state !== "waiting") return repair?.state;
+  const age = repair.waitingSince === undefined ? "" : ` for ${formatInterval(repair.waitingSince, checkedAt)}`;
+  return `waiting${age}, until a deployment finishes`;
 }
 
 function formatQuorum({ kind, leader, members, behind }: QuorumStatus, { danger }: Colors): string {

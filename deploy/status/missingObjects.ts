@@ -53,7 +53,7 @@ async function findMissingInNamespace(
   return expected.filter((_, index) => !exists[index]);
 }
 
-type Circumstances = Pick<PlatformStatus, "certificates" | "repair" | "deployment">;
+type Circumstances = Pick<PlatformStatus, "certificates" | "repair">;
 
 export function describeMissingObjects(
   missing: readonly NeededObject[],
@@ -94,12 +94,8 @@ export function describeMissingObjects(
   };
 }
 
-function suggestRecreation(
-  { repair, deployment }: Circumstances,
-  { command }: StatusContext,
-): Omit<StatusFinding, "message"> {
-  // The repair does nothing until a deployment that has begun is finished.
-  const state = deployment === "running" || deployment === "unfinished" ? undefined : repair?.state;
+function suggestRecreation({ repair }: Circumstances, { command }: StatusContext): Omit<StatusFinding, "message"> {
+  const state = repair?.state;
   if (state === "paused")
     return {
       detail: "The repair recreates no object while the stack is paused. When the work is finished, run:",

@@ -132,8 +132,13 @@ export interface ChangeStatus extends StatusFinding {
 }
 
 export interface RepairStatus {
-  /** `unknown` means that the CronJob or the pause could not be read. */
-  readonly state: "on" | "paused" | "suspended" | "unknown";
+  /**
+   * `waiting` means that a deployment has begun and has not finished. `unknown` means that the account cannot read
+   * enough to tell.
+   */
+  readonly state: "on" | "paused" | "waiting" | "suspended" | "unknown";
+  /** If the repair waits, when the unfinished deployment began, as an ISO timestamp. */
+  readonly waitingSince?: string | undefined;
   /** The most recent repairs, oldest first. */
   readonly recent: readonly Repair[];
 }

@@ -117,7 +117,7 @@ export async function collectStatus(
     components: workloads.components,
     changes: [...workloads.changes, ...describeReassignments(kafka), ...(deployment?.changes ?? [])],
     pause: repairView.pause,
-    repair: summarizeRepair(repairView, workloads.cronJobs),
+    repair: summarizeRepair(repairView, workloads.cronJobs, deployment?.progress ?? "unknown"),
     pending: summarizePending(deployment?.heldChanges, context.settings.maintenance, new Date()),
   };
   const delivery = describeCertificateCopies(isPresent ? copies : [], context);

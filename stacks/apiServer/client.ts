@@ -39,6 +39,8 @@ export interface KubernetesClient {
    * the data, because `kubectl apply` copies the whole Secret into an annotation.
    */
   readonly readSecretRow: (secret: { readonly namespace: string; readonly name: string }) => Promise<unknown>;
+  /** Sends a ConfigMap by server-side apply. Unlike a plain creation, that can be permitted for a single name. */
+  readonly applyConfigMap: CoreV1Api["patchNamespacedConfigMap"];
 }
 
 export interface KubernetesClientOptions extends ApiRetryOptions {
@@ -69,6 +71,9 @@ export function createKubernetesClient(
     request.setHeaderParam("Accept", "application/json;as=Table;g=meta.k8s.io;v=v1");
     request.setQueryParam("includeObject", "None");
   });
+  const applying = withRetries(kubeconfig.makeApiClient(CoreV1Api), (request) => {
+    request.setHeaderParam("Content-Type", "application/apply-patch+yaml");
+  });
   return {
     kubeconfig,
     core: withRetries(kubeconfig.makeApiClient(CoreV1Api)),
@@ -84,6 +89,7 @@ export function createKubernetesClient(
       listNamespacedService: (query) => metadataOnly.listNamespacedService(query).then(withItems),
     },
     readSecretRow: (secret) => rowsOnly.readNamespacedSecret(secret),
+    applyConfigMap: (request) => applying.patchNamespacedConfigMap(request),
   };
 }
 

@@ -1,7 +1,6 @@
 /** Deals with the lock and the pending operations that a killed operation leaves behind. */
 
 import { awaitLater } from "../../../kafka/values/awaitLater.ts";
-import type { ExportedState } from "../../status/pulumiState.ts";
 import type { WatchOptions } from "../clusterWatchers.ts";
 import { type OpenedPulumiStack, openPulumiStack } from "../engine.ts";
 import { type DeployOptions, runOperation } from "../runOperation.ts";
@@ -12,7 +11,6 @@ import { assertStackUnlocked, findLockHolders, isHolderRunningHere, tryExportSta
 export interface PreparedStack {
   /** The operation reports a failure to open the stack. */
   readonly opened?: Promise<OpenedPulumiStack> | undefined;
-  readonly state?: ExportedState | undefined;
 }
 
 /**
@@ -29,7 +27,7 @@ export async function prepareStackForDeployment(
   // Opening the stack may create it, which an operation that was already stopped must not do.
   const opened = options.signal?.aborted ? undefined : awaitLater(openPulumiStack(stack, options));
   await assertStackUnlocked(stack, options, state);
-  if (!(await state)?.pending_operations?.length) return { opened, state: await state };
+  if (!(await state)?.pending_operations?.length) return { opened };
   const keepsPlan = options.approved !== undefined || options.expectNoChanges === true;
   await clearPendingOperations(stack, { ...options, keepsPlan });
   return { opened };

@@ -56,6 +56,17 @@ async function readLockHolders(
   }
 }
 
+/** Whether the stack certainly has no lock. Only a backend in files shows that without taking the lock. */
+export function isKnownToBeUnlocked(stack: string, options: EngineOptions): boolean {
+  const workDir = options.workDir ?? PROJECT_ROOT;
+  try {
+    const backend = findStateBackend({ ...process.env, ...options.env }, workDir);
+    return backend?.startsWith("file://") === true && readLockFiles(stack, backend, workDir).length === 0;
+  } catch {
+    return false;
+  }
+}
+
 /** @throws StackLockedError */
 export async function assertStackUnlocked(
   stack: string,

@@ -3,6 +3,7 @@ import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { CHANGED_SINCE_PREVIEW_RULE_ID } from "../../../stacks/plan/confirmed.ts";
 import type { PlatformPlan } from "../../../stacks/plan/types.ts";
 import { diffPlanContext, type FingerprintPart, toFingerprintPart } from "../../plan/fingerprint.ts";
+import { leavesRepairWaiting, WAITING_REPAIR_NOTICE } from "../../plan/outcomes/waitingRepair.ts";
 import { isComponentStep } from "../../progress/eventText.ts";
 import { DeployError, NotApprovedError, RefusedByRuleError } from "../errors.ts";
 import type { PreparedStack } from "../killed/cleanup.ts";
@@ -89,6 +90,7 @@ export async function runDeployment(
     if (begun.length > 0) {
       const { findPlannedOutcomes } = await import("../../plan/outcomes/find.ts");
       const progress = { started, finished, plannedSteps: plan?.steps ?? [], settings: cached?.settings };
+      if (leavesRepairWaiting(progress)) error.message += `\n\n${WAITING_REPAIR_NOTICE}`;
       error.addOutcomes(await findPlannedOutcomes({ stack, plans: begun, ...progress }, options));
     }
     throw error;

@@ -142,6 +142,21 @@ describe("status", () => {
       assert.match(formatStatus(result), /^Recent repairs\n {2}3h ago: Service kafka\/kafka was missing.*\n\n/m);
     });
 
+    it("shows since when the repair waits for a deployment", async () => {
+      const managedFields = [{ time: inMs(-2 * HOUR_MS) }];
+      const marker = { metadata: { name: "kafka-deployment", managedFields }, data: { revision: "2" } };
+      api.objects["configmaps"] = [marker];
+      schedule(false);
+      const readWithList = (revision: string) => {
+        const annotations = { "kafka-platform/revision": revision };
+        const list = { metadata: { name: "kafka-restore-objects-list-0", annotations } };
+        api.objects["secrets"] = [list, ...(api.objects["secrets"] ?? [])];
+        return read();
+      };
+      assert.match(formatStatus(await readWithList("1")), /^Repair +waiting for 2h, until a deployment finishes$/m);
+      assert.equal((await readWithList("2")).repair?.state, "on");
+    });
+
     it("warns about a suspended CronJob", async () => {
       schedule(true);
       assert.match(messages((await read()).warnings).join(), /kafka-restore-objects is suspended/);
