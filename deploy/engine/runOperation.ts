@@ -130,6 +130,7 @@ export async function runOperation<T>(
   call: (stack: Stack, engine: EngineCall) => Promise<T>,
   openedStack?: OpenedPulumiStack | Promise<OpenedPulumiStack>,
 ): Promise<{ readonly value: T; readonly result: OperationResult; readonly outputs: Outputs | undefined }> {
+  const refresh = decideRefresh(operation, options);
   const env = { ...process.env, ...options.env };
   const clean = (text: string): string => redactEngineOutput(text, env);
   const pods = operation === "up" ? startPodWatcher(name, options, clean) : undefined;
@@ -141,7 +142,10 @@ export async function runOperation<T>(
   const isPreview = operation === "preview";
   const complete = (text: string): string => completeCommands(text, name, options.target);
   const runsProgram = isPreview || operation === "up";
-  const channel = runsProgram ? openPlanChannel({ ...options, redact: clean, completeCommands: complete }) : undefined;
+  const request = { ...options.request, refreshes: refresh };
+  const channel = runsProgram
+    ? openPlanChannel({ ...options, request, redact: clean, completeCommands: complete })
+    : undefined;
   const listener = (event: DeployEvent): void => {
     pods?.onEvent(event);
     activity?.onEvent(event);
@@ -155,7 +159,6 @@ export async function runOperation<T>(
   try {
     options.signal?.throwIfAborted();
     const found = await (openedStack ?? openPulumiStack(name, options));
-    const refresh = decideRefresh(operation, options);
     const contextEnv =
       runsProgram && options.refresh
         ? await (await import("./context/change.ts")).followContextChange(name, found.stack, options)

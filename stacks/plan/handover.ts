@@ -26,6 +26,8 @@ export interface PlanRequest {
   readonly confirmed?: readonly PlatformPlan[];
   /** Holds the restarts although a maintenance window is open, because the approved plan was made before it opened. */
   readonly keepsWaiting?: boolean;
+  /** Whether the engine refreshes the state in this run. */
+  readonly refreshes?: boolean;
 }
 
 /** What the program tells the library about one platform. */

@@ -9,7 +9,7 @@ import {
   isProvider,
 } from "../../apiServer/fieldConflicts.ts";
 import { findFieldsWithoutOwner, type UnownedValue } from "../../apiServer/fieldsWithoutOwner.ts";
-import { isOmittable } from "../../apiServer/fieldValues.ts";
+import { containsValue, isOmittable } from "../../apiServer/fieldValues.ts";
 import type { DesiredObject, LiveKubernetesObject } from "./objects.ts";
 
 export interface ComparedObject {
@@ -31,12 +31,16 @@ export function findConflicts(object: ComparedObject, history: DeploymentHistory
   const { live, desired } = object;
   const { manifest, ignoredPaths } = desired;
   const copied = history.isTemplateApplied ? findCopiedFields(live, manifest) : [];
-  const owned = [...findFieldConflicts(live, manifest), ...copied];
+  const owned = [...findFieldConflicts(live, manifest).filter((conflict) => !addsPullSecret(conflict)), ...copied];
   const unowned = findUnownedChanges(object, history).filter(
     ({ path }) => !owned.some((conflict) => isAtOrBelow(path, conflict.path)),
   );
   return [...owned, ...unowned].filter(({ path }) => !ignoredPaths.some((ignored) => isAtOrBelow(path, ignored)));
 }
+
+/** OpenShift adds a pull Secret to each ServiceAccount, and adds it again after an update. */
+const addsPullSecret = ({ path, manager = "", found, wanted }: FieldConflict): boolean =>
+  path === "imagePullSecrets" && !manager.startsWith("kubectl") && containsValue(found, wanted);
 
 /**
  * A deployment with a refresh must find no change that its preview missed, although only the deployment reads the
