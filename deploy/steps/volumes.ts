@@ -165,7 +165,9 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
     refuse([`kafka.storage.class: found ${JSON.stringify(storage.class)}, expected a StorageClass of the cluster`]);
   const previewed = await change.preview();
   const { platformPlans = [] } = previewed;
-  const changes = platformPlans.flatMap((platform) => platform.settings).filter(({ path }) => path !== "allowUnsafe");
+  const changes = platformPlans
+    .flatMap((platform) => platform.settings)
+    .filter(({ path, isReverted }) => path !== "allowUnsafe" && !isReverted);
   const others = changes.filter(({ path }) => !path.startsWith("kafka.storage.")).map(formatChangedSetting);
   refuse(others.map((line) => `the stack file also changes ${line}; deploy that change separately with \`up\``));
   // An interrupted deployment may have raised a retention, for example, which this deployment would lower again.

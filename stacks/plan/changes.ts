@@ -58,26 +58,38 @@ export function planChanges(
       ksqldb: formatKsqldbMove(settings, rolledOut),
       later: formatCertificateRestarts(previous, settings, removed),
     },
-    settings: listChangedSettings(applied, settings, stackFile),
+    settings: listChangedSettings(applied, settings, stackFile, interruptedDeploymentSettings(previous)),
     topics: formatTopicPlan(before, settings),
     users: formatUserPlan(before, settings),
   };
 }
 
-/** A setting that a new release has introduced counts as a change only if the user has given it a value. */
-function listChangedSettings(applied: AppliedSettingsByPath, settings: Settings, stackFile: object): ChangedSetting[] {
+/**
+ * A setting that a new release has introduced counts as a change only if the user has given it a value.
+ * @param interrupted the settings of unfinished deployments. Going back from one of their values is a change too.
+ */
+function listChangedSettings(
+  applied: AppliedSettingsByPath,
+  settings: Settings,
+  stackFile: object,
+  interrupted: readonly AppliedSettingsByPath[],
+): ChangedSetting[] {
   const isWritten = (path: string): boolean => getAtPath(stackFile, parseSettingPath(path)) !== undefined;
   const completed = Object.entries(addSettingsMissingFromState(applied, settings));
   const before = Object.fromEntries(completed.filter(([path]) => Object.hasOwn(applied, path) || !isWritten(path)));
   const after = flattenAppliedSettings(settings);
-  return Object.keys({ ...applied, ...after })
-    .filter((path) => before[path] !== after[path])
-    .sort()
-    .map((path) => ({
+  const attempts = interrupted.map((values) => addSettingsMissingFromState(values, settings));
+  const paths = new Set([applied, after, ...attempts].flatMap((values) => Object.keys(values)));
+  return [...paths].sort().flatMap((path) => {
+    const from = [before, ...attempts].find((values) => values[path] !== after[path]);
+    if (from === undefined) return [];
+    const change = {
       path,
-      before: displaySettingValue(path, before[path]),
+      before: displaySettingValue(path, from[path]),
       after: displaySettingValue(path, after[path]),
-    }));
+    };
+    return [from === before ? change : { ...change, isReverted: true as const }];
+  });
 }
 
 /**

@@ -50,6 +50,8 @@ export interface ChangedSetting {
   readonly path: string;
   readonly before: string;
   readonly after: string;
+  /** Set if `before` comes from an unfinished deployment, and the setting goes back to its last finished value. */
+  readonly isReverted?: true;
 }
 
 /** A change that waits for a maintenance window. */

@@ -10,6 +10,7 @@ import {
 import { type BrokerPool, listBrokerPools } from "../../kafka/brokers/pools.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
+import { isDurationPath } from "./durationPaths.ts";
 import type { LoadedSettings } from "./load.ts";
 import { redactSettingValue } from "./redactSetting.ts";
 
@@ -55,8 +56,6 @@ function explainInheritedValues(settings: Settings, pool: BrokerPool, name: stri
     }));
 }
 
-const DURATION_PATHS = /(?:^|\.)(?:retention|terminationGrace|startupBudget|rebalance\.timeout)$|\["retention\.ms"\]$/;
-
 const MAX_VALUE_WIDTH = 24;
 
 /** Formats the settings in three columns: path, value and layer. */
@@ -67,5 +66,5 @@ export function formatExplainedSettings(explanations: readonly ExplainedSetting[
 
 function formatValue(path: string, value: unknown): string {
   const text = typeof value === "string" ? value : JSON.stringify(value);
-  return DURATION_PATHS.test(path) ? `${text} (${formatDuration(Number(value))})` : text;
+  return isDurationPath(path) ? `${text} (${formatDuration(Number(value))})` : text;
 }

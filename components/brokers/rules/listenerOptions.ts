@@ -151,6 +151,23 @@ function clientLimitFindings({ listeners: { client } }: Settings): RuleFinding[]
   ];
 }
 
+/** Applications easily reach a lower limit, because each client opens several connections to each broker. */
+const MIN_BROKER_CONNECTIONS = 1_000;
+
+function brokerLimitFindings({ kafka: { config } }: Settings): RuleFinding[] {
+  const limit = Number(config["max.connections"] ?? Infinity);
+  if (!(limit < MIN_BROKER_CONNECTIONS)) return [];
+  return [
+    {
+      path: 'kafka.config["max.connections"]',
+      found: String(limit),
+      expected: `at least ${MIN_BROKER_CONNECTIONS}, because no Job could connect once applications have reached the limit, not even to raise it`,
+      remedy:
+        "remove it, and set maxConnections on a listener in listeners.additional, to which you move the applications",
+    },
+  ];
+}
+
 export const LISTENER_OPTION_RULES: readonly SettingsRule[] = [
   {
     id: "tls-handshake-impossible",
@@ -196,5 +213,13 @@ export const LISTENER_OPTION_RULES: readonly SettingsRule[] = [
     summary:
       "The client listener must not have a connection limit that can lock out the platform, because its Jobs and components use that listener too.",
     check: clientLimitFindings,
+  },
+  {
+    id: "broker-limit-blocks-jobs",
+    severity: ALWAYS_WARNING,
+    overridable: true,
+    summary:
+      "The broker property `max.connections` should not be low, because it also applies to the platform's Jobs and to `status`.",
+    check: brokerLimitFindings,
   },
 ];

@@ -1,9 +1,11 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import type { OperationResult } from "../../../../deploy/engine/results.ts";
+import { formatOtherSettings } from "../../../../deploy/plan/settingChanges.ts";
 import { planChanges } from "../../../../stacks/plan/changes.ts";
 import { formatChangedSetting } from "../../../../stacks/plan/text.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { settings } from "../../../support/settings/deployments.ts";
+import { begun, deployed, settings } from "../../../support/settings/deployments.ts";
 
 const STACK = { preset: "none", topics: { items: { orders: {} } } } satisfies SettingsInput;
 /** Release 0.5.0 stored the same settings for this stack as release 0.6.0, except these. */
@@ -37,5 +39,18 @@ describe("the changed settings after an update from release 0.5.0", () => {
 
   it("include an old setting that has another value", () => {
     assert.deepEqual(changedBy({ deletionProtection: true }), ["deletionProtection: false → true"]);
+  });
+});
+
+describe("the changed settings after a failed deployment", () => {
+  const previous = begun(deployed(STACK), { ...STACK, kafka: { retention: "30d", config: { "max.connections": 20 } } });
+
+  it("include the values that go back, and show a duration with its unit", () => {
+    const platformPlans = [{ ...planChanges(previous, settings(STACK)), safeguards: [] }];
+    const lines = formatOtherSettings(
+      { platformPlans, restartPlan: [], steps: [] } as unknown as OperationResult,
+      true,
+    );
+    assert.deepEqual(lines, ['kafka.config["max.connections"]: "20" → none', "kafka.retention: 30d → 7d"]);
   });
 });

@@ -165,6 +165,15 @@ const LISTENER_OPTIONS: CasesByRule = {
       says: "migrate to KRaft",
     },
   ],
+  "broker-limit-blocks-jobs": [
+    {
+      what: "a low limit for all listeners",
+      bad: { kafka: { config: { "max.connections": 20 } } },
+      good: { kafka: { config: { "max.connections": 1000 } } },
+      at: 'kafka.config["max.connections"]',
+      says: "listeners.additional",
+    },
+  ],
   "client-limit-blocks-jobs": [
     {
       what: "a number of connections",
