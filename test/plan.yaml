@@ -9,6 +9,8 @@
 cluster/underLoad:
   class: always
   last: {passed: 4, seconds: 323, date: 2027-01-02, commit: ee350b3e}
+cluster/demanding:
+  class: always
 engine/lifecycle:
   class: always
   last: {passed: 19, seconds: 392, date: 2027-01-02, commit: ee350b3e}
@@ -299,6 +301,9 @@ endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
   last: {passed: 8, seconds: 269, date: 2027-01-01, commit: "916c93e9"}
+endurance/demanding:
+  class: release
+  folders: [components/repair, components/shared/runtime/lease.ts, test/support/demanding]
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]

@@ -2,72 +2,20 @@
  * Runs a stack whose pods are assigned a user as on OpenShift, with a large user id that no image knows and group 0.
  */
 import assert from "node:assert/strict";
-import { once } from "node:events";
-import { createServer, type Server } from "node:https";
-import type { AddressInfo } from "node:net";
-import { json } from "node:stream/consumers";
-import { AdmissionregistrationV1Api, type V1MutatingWebhookConfiguration, type V1Pod } from "@kubernetes/client-node";
 import { CONNECT_PLUGIN_FOLDER } from "../../components/connect/config/plugins.ts";
 import { buildKafkaToolCommand } from "../../deploy/cluster/kafkaTool.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../../local/versions.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
-import { createTestCa, serverCertificate } from "../support/security/certificates.ts";
+import { installWebhook } from "../support/cluster/webhook.ts";
+import { assignUser, POD_RULE, ASSIGNED_USER_ID as UID } from "../support/demanding/admission.ts";
 
-const UID = 1_000_700_000;
-const WEBHOOK = "assigned-user.kafka-platform.test";
 const SMALL = { requests: { cpu: "100m", memory: "512Mi" }, limits: { memory: "1Gi" } };
-
-interface AdmissionReview {
-  readonly request: { readonly uid: string; readonly object: V1Pod };
-}
-
-/** Like `restricted-v2`, rejects a pod that chooses its ids, and gives the namespace's ids to the others. */
-function review({ request: { uid, object } }: AdmissionReview): object {
-  const patch = ["runAsUser", "fsGroup"].map((key) => ({
-    op: "add",
-    path: `/spec/securityContext/${key}`,
-    value: UID,
-  }));
-  const response = /"(?:runAsUser|runAsGroup|fsGroup)"/.test(JSON.stringify(object.spec))
-    ? { allowed: false, status: { message: "the pod chooses its own ids" } }
-    : { allowed: true, patchType: "JSONPatch", patch: Buffer.from(JSON.stringify(patch)).toString("base64") };
-  return { apiVersion: "admission.k8s.io/v1", kind: "AdmissionReview", response: { uid, ...response } };
-}
 
 describe("a stack with namespace.podUser assigned", function () {
   this.timeout(1_200_000);
   let platform: PlatformUnderTest;
-  let webhook: Server;
-  const admission = () => platform.stack.kubeconfig.makeApiClient(AdmissionregistrationV1Api);
-  const removeWebhook = () =>
-    admission()
-      .deleteMutatingWebhookConfiguration({ name: WEBHOOK })
-      .catch(() => undefined);
-
-  /** The API server runs on this machine, so it reaches a webhook on loopback. */
-  async function assignIds(): Promise<void> {
-    const ca = createTestCa("webhook");
-    webhook = createServer(serverCertificate(ca, "webhook", ["127.0.0.1"]), (request, answer) => {
-      void json(request).then((body) => {
-        answer.setHeader("content-type", "application/json").end(JSON.stringify(review(body as AdmissionReview)));
-      });
-    });
-    await once(webhook.listen(0, "127.0.0.1"), "listening");
-    const url = `https://127.0.0.1:${(webhook.address() as AddressInfo).port}`;
-    const hook = {
-      name: WEBHOOK,
-      admissionReviewVersions: ["v1"],
-      sideEffects: "None",
-      timeoutSeconds: 30,
-      clientConfig: { url, caBundle: Buffer.from(ca.cert).toString("base64") },
-      namespaceSelector: { matchLabels: { "kubernetes.io/metadata.name": platform.stack.namespace } },
-      rules: [{ apiGroups: [""], apiVersions: ["v1"], resources: ["pods"], operations: ["CREATE"] }],
-    };
-    await removeWebhook();
-    const body: unknown = { metadata: { name: WEBHOOK }, webhooks: [hook] };
-    await admission().createMutatingWebhookConfiguration({ body: body as V1MutatingWebhookConfiguration });
-  }
+  let removeWebhook: () => Promise<void>;
 
   async function run(pod: string, command: readonly string[]): Promise<string> {
     const { code, output } = await platform.pods.exec(pod, command, 180);
@@ -95,12 +43,16 @@ describe("a stack with namespace.podUser assigned", function () {
         plugins: { copied: { image: EMBEDDED_IMAGE_NAMES.node, folder: "/etc/skel" } },
       },
     });
-    await assignIds();
+    const { kubeconfig, namespace } = platform.stack;
+    removeWebhook = await installWebhook(kubeconfig, {
+      namespaces: [namespace],
+      rules: [POD_RULE],
+      mutate: assignUser,
+    });
     await platform.up();
   });
   after(async () => {
     await removeWebhook();
-    webhook.close();
     await platform.close();
   });
 
