@@ -35,7 +35,8 @@ export function ignoreRewrittenFields(
     if (object.kind === "Group") return inGroup(object);
     if (!("body" in object)) return object;
     const { name, namespace = home.name, body, options } = object;
-    const seen = storedByKey.get([getField(body, "kind") ?? object.kind, plainNamespaceName(namespace), name].join());
+    const kind = object.kind === "CustomResource" ? object.body.kind : object.kind;
+    const seen = storedByKey.get([kind, plainNamespaceName(namespace), name].join());
     const sent = getField(getField(seen, "__inputs"), "spec");
     const paths = listRewrittenPaths(sent, getField(seen, "spec"), "spec", "spec");
     if (paths.length === 0) return object;

@@ -147,7 +147,7 @@ describe("the repair of a production preset", function () {
     it("keeps the values of a policy that pins images, and restarts no pod when the policy's digest changes", async () => {
       let digest = "1";
       const mutate = ({ object }: AdmissionRequest): void => {
-        const { metadata, spec } = object as ApiJson<V1Deployment>;
+        const { metadata, spec } = object as unknown as V1Deployment;
         Object.assign(metadata?.labels ?? {}, { "cost-centre": digest });
         for (const container of spec?.template.spec?.containers ?? [])
           if (!container.image?.includes("@")) container.image = `${container.image}@sha256:${digest.repeat(64)}`;
