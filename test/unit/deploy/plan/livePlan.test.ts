@@ -88,7 +88,8 @@ describe("a preview that can read Kafka", () => {
     const [raisedByHand] = settings(orders({ retention: "30d" })).topics.items;
     const kafka = withOrders(3, raisedByHand?.config);
     await previewChange(kafka, orders({ partitions: 3, retention: "7d" }), orders({ partitions: 3, retention: "1d" }));
-    assert.deepEqual(requests, [{}, { corrections: ["orders: retention.ms 30d → 1d: older records are deleted"] }]);
+    const corrections = ["orders: retention.ms 30d → 1d: older records are deleted"];
+    assert.deepEqual(requests, [{ refreshes: false }, { corrections, refreshes: false }]);
   });
 
   it("records the id of a topic that the plan deletes", async () => {
