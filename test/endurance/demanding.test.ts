@@ -32,6 +32,33 @@ async function underLoad({ platform }: DemandingPlatform, operation: () => Promi
   await runUnderLoad(platform, { client, brokers: 4 }, operation);
 }
 
+describe(`three brokers of the released commit ${RELEASE} in the demanding profile`, function () {
+  this.timeout(1_200_000);
+  let demanding: DemandingPlatform;
+
+  before(async () => {
+    const settings = deepMergeSettings(SECURED, { kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) } });
+    demanding = await DemandingPlatform.open("demanding-released", settings, "kafka-exporter");
+    const release = await checkOutRelease(RELEASE);
+    // That release needed permissions that the documented role no longer has.
+    await demanding
+      .asAdministrator(() => demanding.platform.up({}, {}, release.deploy))
+      .finally(() => {
+        release.remove();
+      });
+  });
+  after(() => demanding.close());
+
+  it("are updated after a policy has been installed, and no broker restarts", () =>
+    underLoad(demanding, async () => {
+      await demanding.advancePolicy();
+      const listStopped = await trackStoppedPods(demanding.platform.pods);
+      await demanding.upWhileThrottled({ repair: { enabled: true } });
+      await demanding.assertSettled();
+      assert.deepEqual(await listStopped(), []);
+    }));
+});
+
 describe("three brokers with TLS, Connect and monitoring in the demanding profile", function () {
   this.timeout(1_200_000);
   let demanding: DemandingPlatform;
@@ -91,6 +118,7 @@ describe("three brokers with TLS, Connect and monitoring in the demanding profil
 
   it("report a failed Job with its own message, and say that the repair waits", async () => {
     const { platform } = demanding;
+    const listStopped = await trackStoppedPods(platform.pods);
     await assert.rejects(platform.up({ kafka: { image: "missing.test/kafka:none" } }), (error) => {
       assert.ok(error instanceof ResourceFailedError, String(error));
       assert.match(
@@ -102,34 +130,8 @@ describe("three brokers with TLS, Connect and monitoring in the demanding profil
     assert.equal((await platform.stack.status()).repair?.state, "waiting");
     await platform.up();
     assert.equal((await platform.stack.status()).repair?.state, "on");
+    assert.deepEqual(await listStopped(), []);
   });
 
   it("are destroyed, and leave no Lease behind", () => demanding.destroy());
-});
-
-describe(`three brokers of the released commit ${RELEASE} in the demanding profile`, function () {
-  this.timeout(1_200_000);
-  let demanding: DemandingPlatform;
-
-  before(async () => {
-    const settings = deepMergeSettings(SECURED, { kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) } });
-    demanding = await DemandingPlatform.open("demanding-released", settings, "kafka-exporter");
-    const release = await checkOutRelease(RELEASE);
-    // That release needed permissions that the documented role no longer has.
-    await demanding
-      .asAdministrator(() => demanding.platform.up({}, {}, release.deploy))
-      .finally(() => {
-        release.remove();
-      });
-  });
-  after(() => demanding.close());
-
-  it("are updated after a policy has been installed, and no broker restarts", () =>
-    underLoad(demanding, async () => {
-      await demanding.advancePolicy();
-      const listStopped = await trackStoppedPods(demanding.platform.pods);
-      await demanding.upWhileThrottled({ repair: { enabled: true } });
-      await demanding.assertSettled();
-      assert.deepEqual(await listStopped(), []);
-    }));
 });
