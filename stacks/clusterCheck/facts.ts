@@ -133,6 +133,8 @@ export interface ClusterFacts {
   readonly routes?: RouteFacts | undefined;
   readonly permissions?: PermissionFacts | undefined;
   readonly admission?: AdmissionFacts | undefined;
+  /** The StatefulSets in `rollingSets` whose pod template admission would change. */
+  readonly rewrittenSets?: readonly string[] | undefined;
   /** The tiered topics that the teams in `tieredTeams` have requested. */
   readonly requestedTieredTopics?: readonly string[] | undefined;
   /** The checks that could not be made, each with its reason. */

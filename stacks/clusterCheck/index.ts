@@ -21,6 +21,7 @@ import { localPortProblems } from "./rules/localPorts.ts";
 import { namespaceProblems } from "./rules/namespaces.ts";
 import { nodeProblems } from "./rules/nodes.ts";
 import { permissionProblems, skippedPermissionChecks } from "./rules/permissions.ts";
+import { rollingSetProblems } from "./rules/rollingSets.ts";
 import { routeProblems } from "./rules/routes.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rules/rule.ts";
 import { storageProblems } from "./rules/storage.ts";
@@ -41,6 +42,7 @@ const RULES = [
   nodeProblems,
   hostSpreadProblems,
   admissionProblems,
+  rollingSetProblems,
   tieredTopicProblems,
   skippedCheckWarnings,
 ];
@@ -60,7 +62,7 @@ export async function findClusterProblems(
   const before = previousSettings(previous, settings);
   // If the settings of a running stack are unreadable, nobody can tell what the change adds.
   if (previous.applied !== undefined && before === undefined) return [];
-  const [needs] = ignoreObjectGenerationError(() => [listClusterNeeds(settings, before, previous.deployed?.roleRules)]);
+  const [needs] = ignoreObjectGenerationError(() => [listClusterNeeds(settings, before, previous.deployed)]);
   if (needs === undefined || Object.values(needs).flat().length === 0) return [];
   // Other lookups warn about a cluster that does not respond.
   const facts = await readFacts(settings, needs).catch(() => undefined);

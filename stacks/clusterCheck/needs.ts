@@ -4,6 +4,7 @@
  */
 import type { V1PersistentVolumeClaim, V1PolicyRule } from "@kubernetes/client-node";
 import { listOpenShiftRouteHosts } from "../../components/externalAccess/listener.ts";
+import { describePodSets } from "../../components/podTemplates.ts";
 import type { Settings } from "../../components/settings.ts";
 import { filterByKind, listKubernetesObjects, type NamespaceSpec } from "../../components/shared/objects.ts";
 import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
@@ -11,6 +12,8 @@ import { listenerSettingPath } from "../../components/shared/settings/listenerPa
 import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
 import { componentSpecsForSettings } from "../contents.ts";
+import { type DeployedObjects, objectKey } from "../state/deployedObjects.ts";
+
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
 import { type LocalBrokerPort, listLocalBrokerPorts } from "./localPorts.ts";
 import { listChangedPlacements, type Placement } from "./placements.ts";
@@ -78,6 +81,8 @@ export interface ClusterNeeds {
   /** The pools that stay as they are while another pool changes. They keep the nodes that they have. */
   readonly otherPools: readonly Placement[];
   readonly rights: readonly Right[];
+  /** The StatefulSets of nodes that an earlier release has left with the update strategy `RollingUpdate`. */
+  readonly rollingSets: readonly string[];
   /** The hosts of new OpenShift Routes. */
   readonly routeHosts: readonly string[];
   readonly workloads: readonly WorkloadChange[];
@@ -91,13 +96,12 @@ export const formatCustomKind = ({ apiVersion, kind }: CustomKind): string => `$
 
 /**
  * @param before the settings of the last finished deployment, if there is one
- * @param roleRules the rules of the deployed Roles by `namespace/name`, if they are known
  * @throws ObjectGenerationError if the objects of either settings cannot be generated
  */
 export function listClusterNeeds(
   settings: Settings,
   before: Settings | undefined,
-  roleRules?: RoleRules,
+  { roleRules, updateStrategies }: Partial<DeployedObjects> = {},
 ): ClusterNeeds {
   const added = <T>(
     list: (settings: Settings) => readonly T[],
@@ -133,6 +137,9 @@ export function listClusterNeeds(
     localPorts: added(listLocalBrokerPorts, ({ port }) => String(port)),
     ...listChangedPlacements(settings, before),
     rights: rights.filter(({ namespace }) => checkedNamespaces.has(namespace)),
+    rollingSets: describePodSets(settings)
+      .map(({ name }) => name)
+      .filter((name) => updateStrategies?.get(objectKey(settings.namespace.name, name)) === "RollingUpdate"),
     routeHosts: added(listRouteHosts, (host) => host),
     workloads: changes.filter((change) => !change.before || !hasSameTemplate(change.before, change.workload)),
     tieredTeams: before && losesRemoteRecords(before, settings) ? listTeamsWithRequests(before) : [],

@@ -13,6 +13,7 @@ export interface DeployedObjects {
   readonly certificateNames: ReadonlyMap<string, readonly string[]>;
   readonly serviceAnnotations: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
   readonly roleRules: ReadonlyMap<string, readonly V1PolicyRule[]>;
+  readonly updateStrategies?: ReadonlyMap<string, unknown>;
   /** The ports that each NetworkPolicy opens, and whether they belong to a listener without authentication. */
   readonly policyPorts?: ReadonlyMap<string, { readonly ports: readonly number[]; readonly isAnonymous: boolean }>;
 }
@@ -50,6 +51,9 @@ export function extractDeployedObjects(
         const rules = read("rules");
         return [key, Array.isArray(rules) ? (rules as V1PolicyRule[]) : []];
       }),
+    ),
+    updateStrategies: new Map(
+      ofType("kubernetes:apps/v1:StatefulSet").map(({ key, read }) => [key, read("spec.updateStrategy.type")]),
     ),
     policyPorts: new Map(
       ofType("kubernetes:networking.k8s.io/v1:NetworkPolicy").map(({ key, read }) => {

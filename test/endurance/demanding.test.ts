@@ -1,9 +1,14 @@
 /** Takes three brokers with TLS, Connect and monitoring through their life in the demanding profile, under load. */
 import assert from "node:assert/strict";
+import { exec } from "node:child_process";
+import { promisify } from "node:util";
 import { KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
-import { ResourceFailedError } from "../../deploy/index.ts";
+import { RefusedByRuleError, ResourceFailedError } from "../../deploy/index.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
 import { EMBEDDED_VERSIONS } from "../../local/versions.ts";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { runRepair } from "../support/cluster/repair.ts";
@@ -32,6 +37,17 @@ async function underLoad({ platform }: DemandingPlatform, operation: () => Promi
   await runUnderLoad(platform, { client, brokers: 4 }, operation);
 }
 
+/** Asserts that only this rule refuses the preview, and runs the kubectl command of its remedy. */
+async function applyRemedyOfRefusal({ platform }: DemandingPlatform, rule: string): Promise<void> {
+  const error: unknown = await platform.preview().catch((refusal: unknown) => refusal);
+  assert.ok(error instanceof RefusedByRuleError, String(error));
+  const [problem, ...others] = error.problems;
+  assert.deepEqual([problem?.rule, others], [rule, []]);
+  const [, args] = /`kubectl (.*)`/.exec(problem?.remedy ?? "") ?? [];
+  const env = { KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig };
+  await promisify(exec)(`"${findKubectl(cacheFolder())}" ${args}`, { env });
+}
+
 describe(`three brokers of the released commit ${RELEASE} in the demanding profile`, function () {
   this.timeout(1_200_000);
   let demanding: DemandingPlatform;
@@ -53,6 +69,7 @@ describe(`three brokers of the released commit ${RELEASE} in the demanding profi
     underLoad(demanding, async () => {
       await demanding.advancePolicy();
       const listStopped = await trackStoppedPods(demanding.platform.pods);
+      await applyRemedyOfRefusal(demanding, "admission-restarts-pods");
       await demanding.upWhileThrottled({ repair: { enabled: true } });
       await demanding.assertSettled();
       assert.deepEqual(await listStopped(), []);
@@ -130,6 +147,7 @@ describe("three brokers with TLS, Connect and monitoring in the demanding profil
     assert.equal((await platform.stack.status()).repair?.state, "waiting");
     await platform.up();
     assert.equal((await platform.stack.status()).repair?.state, "on");
+    await demanding.assertSettled();
     assert.deepEqual(await listStopped(), []);
   });
 

@@ -9,6 +9,7 @@ import { readOtherNodePorts } from "./nodePorts.ts";
 import { readNodes } from "./nodes.ts";
 import { isClusterAdmin, readPermissions } from "./permissions.ts";
 import { type ApiClient, isUnauthorized, mapInParallel, readApiError, withTimeLimit } from "./requests.ts";
+import { readRewrittenSets } from "./rollingSets.ts";
 import { readRouteFacts } from "./routes.ts";
 import { readStorage } from "./storage.ts";
 import { readRequestedTieredTopics } from "./tieredTopics.ts";
@@ -58,6 +59,7 @@ export async function readFactsOfCluster(
     otherNodePorts,
     requestedTieredTopics,
     routes,
+    rewrittenSets,
   ] = await Promise.all([
     readServedKinds(
       client,
@@ -87,6 +89,7 @@ export async function readFactsOfCluster(
     localPorts.length > 0 ? readOtherNodePorts(client, home).catch(skip("node ports")) : undefined,
     readRequestedTieredTopics(client, settings, needs.tieredTeams).catch(skip("tiered topics of teams")),
     routeHosts.length > 0 ? readRouteFacts(client, home, routeHosts).catch(skip("hosts of Routes")) : undefined,
+    readRewrittenSets(client, home, needs.rollingSets).catch(skip("admission of running StatefulSets")),
   ]);
   return {
     servedKinds,
@@ -100,6 +103,7 @@ export async function readFactsOfCluster(
     otherNodePorts,
     requestedTieredTopics,
     routes,
+    rewrittenSets,
     skipped,
   };
 }

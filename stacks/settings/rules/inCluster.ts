@@ -223,6 +223,13 @@ export const CLUSTER_RULES = [
       "The cluster must not add a container to the pods of Jobs, except as a native sidecar. Override this rule if the container exits by itself.",
   },
   {
+    id: "admission-restarts-pods",
+    severity: "error",
+    overridable: true,
+    summary:
+      "In an update from release 0.5.0 or earlier, an admission policy must not change the pod template of a StatefulSet that Kubernetes still restarts by itself.",
+  },
+  {
     id: "admission-changes-resources",
     severity: "warning",
     overridable: true,
