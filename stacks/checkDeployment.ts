@@ -70,7 +70,7 @@ export interface CheckedDeployment {
   readonly podWork: PodWork | undefined;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
   readonly fixedObjects: readonly LiveKubernetesObject[];
-  /** The objects in Pulumi's state. The list is empty if the engine refreshes, because a preview would read stale objects. */
+  /** The objects in Pulumi's state. The list is empty unless the deploy library has found them reliable. */
   readonly storedObjects: readonly LiveKubernetesObject[];
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
@@ -252,7 +252,7 @@ async function runChecks(
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
-    storedObjects: request.refreshes === true ? [] : stored,
+    storedObjects: request.isStateReliable === true ? stored : [],
     podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets, needsWindow }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,

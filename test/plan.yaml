@@ -55,6 +55,9 @@ clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
   last: {passed: 4, seconds: 146, date: 2027-01-01, commit: "892bd957"}
+clouds/rejectedUpdate:
+  class: rotation
+  folders: [stacks/state/rewrittenFields.ts, deploy/engine/reports/failedUpdates.ts]
 clouds/repair:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]

@@ -20,6 +20,8 @@ import { platformOfRolloutStash } from "../../stacks/state/read.ts";
 export interface PlanChannel {
   /** The variables with which the program finds the channel and follows the request. */
   readonly env: Readonly<Record<string, string>>;
+  /** Adds fields to the request. Call it before the engine starts. */
+  readonly extendRequest: (fields: PlanRequest) => void;
   readonly onEvent: (event: EngineEvent) => void;
   /** Returns the plans that have arrived, ordered by the names of their platforms. */
   readonly plans: () => PlatformPlan[];
@@ -65,7 +67,10 @@ const preparePlan = (plan: PlatformPlan, options: PlanChannelOptions): PlatformP
 export function openPlanChannel(options: PlanChannelOptions): PlanChannel {
   const { request = {}, onPlan } = options;
   const folder = mkdtempSync(join(tmpdir(), "kafka-platform-plan-"));
-  writeFileSync(join(folder, REQUEST_FILE), JSON.stringify(request));
+  const extendRequest = (fields: PlanRequest): void => {
+    writeFileSync(join(folder, REQUEST_FILE), JSON.stringify({ ...request, ...fields }));
+  };
+  extendRequest({});
   const readFiles = new Set<string>();
   const plans: PlatformPlan[] = [];
   const refusals: SettingsProblem[] = [];
@@ -98,6 +103,7 @@ export function openPlanChannel(options: PlanChannelOptions): PlanChannel {
   return {
     // The option `now` would override the request.
     env: { [PLAN_FOLDER_ENV]: folder, ...(request.keepsWaiting && { [NOW_ENV]: "false" }) },
+    extendRequest,
     onEvent: ({ resourcePreEvent }) => {
       if (resourcePreEvent === undefined) return;
       const { op, urn } = resourcePreEvent.metadata;

@@ -20,6 +20,7 @@ import { openPlanChannel } from "./planChannel.ts";
 import { connectStackToProgram, type ProgramProcess, withEngineVariables } from "./programProcess.ts";
 import { redactEngineOutput } from "./redact.ts";
 import { isRefreshConfigured, withoutRefresh } from "./refreshOption.ts";
+import { hasFailedResource } from "./reports/failedUpdates.ts";
 import { readFailedJobLogs } from "./reports/jobLogs.ts";
 import type { DeployEvent, Operation, OperationResult, Outputs } from "./results.ts";
 import { forwardFirstAbortSignal } from "./stopOnce.ts";
@@ -142,10 +143,7 @@ export async function runOperation<T>(
   const isPreview = operation === "preview";
   const complete = (text: string): string => completeCommands(text, name, options.target);
   const runsProgram = isPreview || operation === "up";
-  const request = { ...options.request, refreshes: refresh };
-  const channel = runsProgram
-    ? openPlanChannel({ ...options, request, redact: clean, completeCommands: complete })
-    : undefined;
+  const channel = runsProgram ? openPlanChannel({ ...options, redact: clean, completeCommands: complete }) : undefined;
   const listener = (event: DeployEvent): void => {
     pods?.onEvent(event);
     activity?.onEvent(event);
@@ -159,6 +157,7 @@ export async function runOperation<T>(
   try {
     options.signal?.throwIfAborted();
     const found = await (openedStack ?? openPulumiStack(name, options));
+    const hasFailed = runsProgram && !refresh ? hasFailedResource(found.stack) : undefined;
     const contextEnv =
       runsProgram && options.refresh
         ? await (await import("./context/change.ts")).followContextChange(name, found.stack, options)
@@ -179,6 +178,7 @@ export async function runOperation<T>(
         env: { ...options.env, ...contextEnv },
       });
     }
+    if ((await hasFailed) === false) channel?.extendRequest({ isStateReliable: true });
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
     const [planned, settings] = [createPlanRecorder(), createSettingsRecorder()];

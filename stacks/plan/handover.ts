@@ -26,8 +26,12 @@ export interface PlanRequest {
   readonly confirmed?: readonly PlatformPlan[];
   /** Holds the restarts although a maintenance window is open, because the approved plan was made before it opened. */
   readonly keepsWaiting?: boolean;
-  /** Whether the engine refreshes the state in this run. */
-  readonly refreshes?: boolean;
+  /**
+   * Whether the stored objects show what the engine compares and would send for an ignored field. They do not if the
+   * engine refreshes, or after a failed update, which stores the new inputs in the object but keeps the old ones for the
+   * engine. Ignoring a field would then leave its change out.
+   */
+  readonly isStateReliable?: boolean;
 }
 
 /** What the program tells the library about one platform. */

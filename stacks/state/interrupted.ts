@@ -122,7 +122,13 @@ export const createRolloutRecord = (
     flattenAppliedSettings(settings),
   );
 
-type Metadata = { readonly name?: string; readonly annotations?: Readonly<Record<string, string>> };
+interface Metadata {
+  readonly name?: string | undefined;
+  readonly annotations?: object | undefined;
+}
+interface WorkloadSpec {
+  readonly minReadySeconds?: number;
+}
 
 /**
  * Returns a transformation that makes the deployment after an interrupted one send every object in full. A killed
@@ -132,25 +138,26 @@ type Metadata = { readonly name?: string; readonly annotations?: Readonly<Record
  * interruption.
  */
 export function forceFullUpdate(resumed: number): pulumi.ResourceTransformation {
-  const suffix = String(resumed);
   return ({ type, props, opts }) => {
-    if (resumed === 0 || !type.startsWith("kubernetes:") || NEVER_FORCED_TYPES.includes(type)) return undefined;
-    const metadata = pulumi.output(props["metadata"] as pulumi.Input<Metadata | undefined>).apply((current = {}) => ({
-      ...current,
-      ...(type === JOB_TYPE
-        ? // The old Job may still be running, and a Job is immutable, so it gets a new name.
-          { name: `${current.name}-${suffix}` }
-        : { annotations: { ...current.annotations, "kafka-platform/resumed": suffix } }),
-    }));
-    return {
-      props: {
-        ...props,
-        metadata,
-        ...(WORKLOAD_TYPES.includes(type) ? { spec: withNewGeneration(props, resumed) } : {}),
-      },
-      opts,
-    };
+    const kind = type.slice(type.lastIndexOf(":") + 1);
+    if (resumed === 0 || !type.startsWith("kubernetes:") || NEVER_FORCED_KINDS.includes(kind)) return undefined;
+    const metadata = pulumi
+      .output(props["metadata"] as pulumi.Input<Metadata | undefined>)
+      .apply((current = {}) => resumedMetadata(kind, current, resumed));
+    if (!WORKLOAD_KINDS.includes(kind)) return { props: { ...props, metadata }, opts };
+    const spec = pulumi
+      .output(props["spec"] as pulumi.Input<WorkloadSpec>)
+      .apply((current) => resumedSpec(kind, current, resumed));
+    return { props: { ...props, metadata, spec }, opts };
   };
+}
+
+/** Returns an object's metadata as {@link forceFullUpdate} sends it. */
+export function resumedMetadata<M extends Metadata>(kind: string, metadata: M, resumed: number): M {
+  if (resumed === 0 || NEVER_FORCED_KINDS.includes(kind)) return metadata;
+  // The old Job may still be running, and a Job is immutable, so it gets a new name.
+  if (kind === "Job") return { ...metadata, name: `${metadata.name}-${resumed}` };
+  return { ...metadata, annotations: { ...metadata.annotations, "kafka-platform/resumed": String(resumed) } };
 }
 
 /**
@@ -161,20 +168,16 @@ export function forceFullUpdate(resumed: number): pulumi.ResourceTransformation 
  * watch events, and can tell a stale event only by its generation. It would therefore sometimes store the old
  * annotations, and the next preview would show a change.
  */
-const withNewGeneration = (props: Readonly<Record<string, unknown>>, resumed: number): pulumi.Output<object> =>
-  pulumi
-    .output(props["spec"] as pulumi.Input<{ readonly minReadySeconds?: number }>)
-    .apply((spec) => (resumed % 2 === 0 ? spec : { ...spec, minReadySeconds: (spec.minReadySeconds ?? 0) + 1 }));
+export const resumedSpec = (kind: string, spec: WorkloadSpec, resumed: number): WorkloadSpec =>
+  WORKLOAD_KINDS.includes(kind) && resumed % 2 === 1
+    ? { ...spec, minReadySeconds: (spec.minReadySeconds ?? 0) + 1 }
+    : spec;
 
-const WORKLOAD_TYPES: readonly string[] = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
+const WORKLOAD_KINDS: readonly string[] = ["StatefulSet", "Deployment"];
 
 /**
- * The resource types that {@link forceFullUpdate} leaves alone. A PodDisruptionBudget must not be reset, because
- * somebody may have relaxed it by hand to drain a Kubernetes node. A patched Secret must not get the annotation,
- * because the Secret outlives the stack and would keep it.
+ * The kinds that {@link forceFullUpdate} leaves alone. A PodDisruptionBudget must not be reset, because somebody may
+ * have relaxed it by hand to drain a Kubernetes node. A patched Secret must not get the annotation, because the Secret
+ * outlives the stack and would keep it.
  */
-const NEVER_FORCED_TYPES: readonly string[] = [
-  "kubernetes:policy/v1:PodDisruptionBudget",
-  "kubernetes:core/v1:SecretPatch",
-];
-const JOB_TYPE = "kubernetes:batch/v1:Job";
+const NEVER_FORCED_KINDS: readonly string[] = ["PodDisruptionBudget", "SecretPatch"];

@@ -13,6 +13,7 @@ import { createTestCa, serverCertificate } from "../security/certificates.ts";
 export interface AdmissionRequest {
   readonly uid: string;
   readonly operation: "CREATE" | "UPDATE";
+  readonly dryRun?: boolean;
   readonly object: { readonly kind: string; readonly metadata: object; readonly spec?: object };
 }
 

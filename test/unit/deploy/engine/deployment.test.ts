@@ -40,7 +40,7 @@ describe("a deployment that receives a plan", () => {
     });
     const result = await deploy(stored);
     assert.deepEqual(verbs(), ["preview", "up"]);
-    assert.deepEqual(requests, [{ confirmed: stored.platformPlans, refreshes: false }]);
+    assert.deepEqual(requests, [{ confirmed: stored.platformPlans }]);
     assert.deepEqual(result.platformPlans?.[0]?.losses, planned.losses);
   });
 

@@ -1,31 +1,35 @@
 import assert from "node:assert/strict";
+import { deferred } from "../../../../components/shared/deferred.ts";
 import type { ComponentSpec } from "../../../../components/shared/objects.ts";
 import { ignoreRewrittenFields } from "../../../../stacks/state/rewrittenFields.ts";
 import { settings } from "../../../support/settings/deployments.ts";
 
 const STACK = settings({ preset: "none" });
-const specOf = (image: string, memory = "1Gi", replicas = 1) => ({
+const IMAGE_PATH = "spec.template.spec.containers[0].image";
+const specOf = (image: unknown, memory = "1Gi", replicas = 1) => ({
   replicas,
   template: { spec: { containers: [{ name: "connect", image, resources: { limits: { memory } } }] } },
 });
 
-/** Returns the ignored paths of a Deployment that was last applied with the image `connect:1`. */
-function ignoredPaths(declared: object, returned: object): unknown {
-  const metadata = { name: "kafka-connect", namespace: STACK.namespace.name };
-  const stored = { kind: "Deployment", metadata, spec: returned, __inputs: { spec: specOf("connect:1") } };
-  const component = { objects: [{ kind: "Deployment", name: metadata.name, body: { spec: declared } }] };
-  const [object] = ignoreRewrittenFields(STACK, [component as unknown as ComponentSpec], [stored])[0]?.objects ?? [];
-  return object && "body" in object ? object.options?.ignoreChanges : assert.fail("The Deployment is gone.");
+/** Returns the ignored paths of an object that was last applied with the image `connect:1`. */
+function ignoredPaths(
+  declared: object,
+  returned: object,
+  { kind = "Deployment", labels = {}, resumed = 0, storedName = "connect", inputs = {} } = {},
+): unknown {
+  const metadata = { name: storedName, namespace: STACK.namespace.name };
+  const stored = { kind, metadata, spec: returned, __inputs: { spec: specOf("connect:1"), ...inputs } };
+  const component = { objects: [{ kind, name: "connect", labels, body: { spec: declared } }] };
+  const [group] = ignoreRewrittenFields(STACK, [component as unknown as ComponentSpec], [stored], resumed);
+  const [object] = group?.objects ?? [];
+  return object && "body" in object ? object.options?.ignoreChanges : assert.fail("The object is gone.");
 }
 
 describe("the fields that the cluster has rewritten", () => {
   const rewritten = specOf("connect:1@sha256:0123", "1Gi", 2);
 
   it("are ignored while the object is unchanged, even if the API server has reformatted a quantity", () => {
-    assert.deepEqual(ignoredPaths(specOf("connect:1", "1024Mi"), rewritten), [
-      "spec.replicas",
-      "spec.template.spec.containers[0].image",
-    ]);
+    assert.deepEqual(ignoredPaths(specOf("connect:1", "1024Mi"), rewritten), ["spec.replicas", IMAGE_PATH]);
   });
 
   it("are applied as soon as the object changes", () => {
@@ -34,7 +38,27 @@ describe("the fields that the cluster has rewritten", () => {
       assert.equal(ignoredPaths(declared, rewritten), undefined);
   });
 
+  it("are applied if only a label is added or removed", () => {
+    const labels = { team: "payments" };
+    for (const options of [{ labels }, { inputs: { metadata: { labels } } }])
+      assert.equal(ignoredPaths(specOf("connect:1"), rewritten, options), undefined);
+  });
+
+  it("do not include a value that only the deployment knows", () => {
+    assert.deepEqual(ignoredPaths(specOf(deferred("image")), rewritten), ["spec.replicas"]);
+  });
+
   it("do not exist in a cluster that only adds defaults", () => {
     assert.equal(ignoredPaths(specOf("connect:1"), { ...specOf("connect:1"), revisionHistoryLimit: 10 }), undefined);
+  });
+
+  it("are still ignored in a stack that has once resumed a deployment", () => {
+    const returned = { ...specOf("connect:1@sha256:0123"), minReadySeconds: 1 };
+    const inputs = {
+      metadata: { annotations: { "kafka-platform/resumed": "1" } },
+      spec: { ...specOf("connect:1"), minReadySeconds: 1 },
+    };
+    for (const options of [{ inputs }, { kind: "Job", storedName: "connect-1" }])
+      assert.deepEqual(ignoredPaths(specOf("connect:1"), returned, { ...options, resumed: 1 }), [IMAGE_PATH]);
   });
 });
