@@ -1,7 +1,8 @@
 /**
  * Keeps a deployment from applying an unchanged object again and again. The provider compares the program's values with
  * the object that the API server returned. So if a policy rewrites an image, every deployment would update the workloads
- * and run all Jobs again, and it would undo an autoscaler that has acted while Pulumi waited.
+ * and run all Jobs again, and it would undo an autoscaler that has acted while Pulumi waited. After an update of only the
+ * metadata, the provider may also have stored the labels and annotations of an earlier watch event.
  */
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
@@ -22,8 +23,7 @@ function listRewrittenPaths(declared: unknown, seen: unknown, path: string, name
 
 /** The claim templates of a StatefulSet are left out, because they keep their first values after the volumes have grown. */
 const comparedFields = (metadata: unknown, spec: unknown) => ({
-  labels: getField(metadata, "labels"),
-  annotations: getField(metadata, "annotations"),
+  metadata: { labels: getField(metadata, "labels") ?? {}, annotations: getField(metadata, "annotations") ?? {} },
   spec: { ...(spec as object), volumeClaimTemplates: undefined },
 });
 
@@ -50,7 +50,10 @@ export function ignoreRewrittenFields(
     const seen = storedByKey.get([kind, plainNamespaceName(namespace), metadata.name].join());
     if (seen === undefined) return object;
     const declared = comparedFields(metadata, resumedSpec(kind, getField(body, "spec") ?? {}, resumed));
-    const paths = listRewrittenPaths(declared.spec, getField(seen, "spec"), "spec", "spec");
+    const returned = comparedFields(seen.metadata, getField(seen, "spec"));
+    const paths = (["metadata", "spec"] as const).flatMap((key) =>
+      listRewrittenPaths(declared[key], returned[key], key, key),
+    );
     const inputs = getField(seen, "__inputs");
     const sent = comparedFields(getField(inputs, "metadata"), getField(inputs, "spec"));
     if (paths.length === 0 || !containsValue(sent, declared) || hasExtraValue(sent, declared)) return object;

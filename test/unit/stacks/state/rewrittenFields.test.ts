@@ -17,7 +17,8 @@ function ignoredPaths(
   returned: object,
   { kind = "Deployment", labels = {}, resumed = 0, storedName = "connect", inputs = {} } = {},
 ): unknown {
-  const metadata = { name: storedName, namespace: STACK.namespace.name };
+  const annotations = resumed > 0 ? { "kafka-platform/resumed": String(resumed) } : {};
+  const metadata = { name: storedName, namespace: STACK.namespace.name, annotations };
   const stored = { kind, metadata, spec: returned, __inputs: { spec: specOf("connect:1"), ...inputs } };
   const component = { objects: [{ kind, name: "connect", labels, body: { spec: declared } }] };
   const [group] = ignoreRewrittenFields(STACK, [component as unknown as ComponentSpec], [stored], resumed);
@@ -42,6 +43,14 @@ describe("the fields that the cluster has rewritten", () => {
     const labels = { team: "payments" };
     for (const options of [{ labels }, { inputs: { metadata: { labels } } }])
       assert.equal(ignoredPaths(specOf("connect:1"), rewritten, options), undefined);
+  });
+
+  it("include a label that was sent, but that the stored object lacks", () => {
+    const labels = { "example.com/team": "payments" };
+    assert.deepEqual(
+      ignoredPaths(specOf("connect:1"), specOf("connect:1"), { labels, inputs: { metadata: { labels } } }),
+      ['metadata.labels["example.com/team"]'],
+    );
   });
 
   it("do not include a value that only the deployment knows", () => {
