@@ -271,7 +271,7 @@ endurance/clientCertificates:
 endurance/closedWindow:
   class: rotation
   folders: [components/maintenance, components/rollout/job/restart/window.ts, stacks/maintenance]
-  last: {passed: 1, seconds: 226, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 1, seconds: 284, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/commandLine:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]
@@ -299,7 +299,7 @@ endurance/cutOff:
 endurance/dataLoss:
   class: rotation
   folders: [stacks/approvals, components/topics, deploy/plan]
-  last: {passed: 4, seconds: 315, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 4, seconds: 354, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
@@ -310,7 +310,7 @@ endurance/demanding:
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]
-  last: {passed: 13, seconds: 568, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 13, seconds: 616, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -345,7 +345,7 @@ endurance/firstStack:
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
-  last: {passed: 4, seconds: 179, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 4, seconds: 178, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
@@ -430,7 +430,7 @@ endurance/lostSchemas:
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
-  last: {passed: 8, seconds: 732, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 8, seconds: 802, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
@@ -461,7 +461,7 @@ endurance/nextSteps:
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
-  last: {passed: 6, seconds: 100, date: 2026-12-31, commit: 3b401650}
+  last: {passed: 7, seconds: 143, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/operatorCalls:
   class: rotation
   folders: [cli/gitops, deploy/gitops, deploy/engine/killed]
@@ -477,7 +477,7 @@ endurance/pendingBroker:
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, stacks/plan, deploy/plan]
-  last: {passed: 8, seconds: 400, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 8, seconds: 380, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
@@ -512,7 +512,7 @@ endurance/quorum:
 endurance/recovery:
   class: rotation
   folders: [components/backup, cli/backup]
-  last: {passed: 2, seconds: 670, date: 2027-01-03, commit: c2b933a9, modified: true}
+  last: {passed: 2, seconds: 614, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/releasedBrokers:
   class: rotation
   folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
@@ -601,7 +601,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 4, seconds: 1462, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 4, seconds: 1640, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
