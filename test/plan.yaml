@@ -244,14 +244,15 @@ endurance/changeOver:
 endurance/changeOverDeletedAcls:
   class: rotation
   folders: [components/mirrorMaker/job]
+  last: {passed: 1, seconds: 138, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/changeOverNoAuthorizer:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 110, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 1, seconds: 113, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/changeOverReleased:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 83, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 1, seconds: 91, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -259,7 +260,7 @@ endurance/changeOverRoles:
 endurance/changeOverZooKeeper:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 98, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 1, seconds: 104, date: 2027-01-03, commit: 20002ce7, modified: true}
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
