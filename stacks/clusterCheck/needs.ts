@@ -13,7 +13,6 @@ import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { type DeployedObjects, objectKey } from "../state/deployedObjects.ts";
-
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
 import { type LocalBrokerPort, listLocalBrokerPorts } from "./localPorts.ts";
 import { listChangedPlacements, type Placement } from "./placements.ts";
