@@ -1,5 +1,6 @@
 import { dirname, resolve } from "node:path";
 import type { EngineEvent, Stack } from "@pulumi/pulumi/automation/index.js";
+import { awaitLater } from "../../kafka/values/awaitLater.ts";
 import { completeCommands } from "../../kafka/values/commandLine.ts";
 import type { PlanRequest } from "../../stacks/plan/handover.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
@@ -157,7 +158,7 @@ export async function runOperation<T>(
   try {
     options.signal?.throwIfAborted();
     const found = await (openedStack ?? openPulumiStack(name, options));
-    const hasFailed = runsProgram && !refresh ? hasFailedResource(found.stack) : undefined;
+    const hasFailed = runsProgram && !refresh ? awaitLater(hasFailedResource(found.stack)) : undefined;
     const contextEnv =
       runsProgram && options.refresh
         ? await (await import("./context/change.ts")).followContextChange(name, found.stack, options)

@@ -35,6 +35,8 @@ export interface EngineScenario {
   readonly reconcileJob?: { readonly error?: string };
   /** The provider's context in the state of a deployed stack. Null means that it uses the current context. */
   readonly storedContext?: string | null;
+  /** Makes `pulumi stack export` fail. */
+  readonly isStateUnreadable?: boolean;
   /** More resources in the state, which a test may change while a command runs. */
   readonly storedResources?: readonly object[];
   /** Is called when a preview has made its plan. */
@@ -164,11 +166,15 @@ function createStack(
       if (verb.startsWith("preview")) afterPreview?.();
       return await Promise.resolve({});
     };
+  const runExport = (): Promise<{ stdout: string }> =>
+    scenario.isStateUnreadable
+      ? Promise.reject(new Error("error: the bucket is busy"))
+      : Promise.resolve({ stdout: "{}" });
   return {
     workspace: {
       pulumiVersion: "3.230.0",
       envVars,
-      pulumiCommand: { run: (args: string[]) => args },
+      pulumiCommand: { run: (args: string[]) => (args[1] === "export" ? runExport() : args) },
       whoAmI: () => Promise.resolve({ url: "s3://state" }),
     },
     ...Object.fromEntries(

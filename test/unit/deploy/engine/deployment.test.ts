@@ -40,8 +40,14 @@ describe("a deployment that receives a plan", () => {
     });
     const result = await deploy(stored);
     assert.deepEqual(verbs(), ["preview", "up"]);
-    assert.deepEqual(requests, [{ confirmed: stored.platformPlans }]);
+    assert.deepEqual(requests, [{ confirmed: stored.platformPlans, isStateReliable: true }]);
     assert.deepEqual(result.platformPlans?.[0]?.losses, planned.losses);
+  });
+
+  it("does not start if it cannot read whether an earlier update has failed", async () => {
+    project.useEngine({ plans: () => [planned], isStateUnreadable: true });
+    await assert.rejects(deploy(stored), /the bucket is busy/);
+    assert.deepEqual(verbs(), ["preview"]);
   });
 
   it("is not approved if another deployment has run since the preview", async () => {

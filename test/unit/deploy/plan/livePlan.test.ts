@@ -89,7 +89,7 @@ describe("a preview that can read Kafka", () => {
     const kafka = withOrders(3, raisedByHand?.config);
     await previewChange(kafka, orders({ partitions: 3, retention: "7d" }), orders({ partitions: 3, retention: "1d" }));
     const corrections = ["orders: retention.ms 30d → 1d: older records are deleted"];
-    assert.deepEqual(requests, [{}, { corrections }]);
+    assert.deepEqual(requests, [{ isStateReliable: true }, { isStateReliable: true, corrections }]);
   });
 
   it("records the id of a topic that the plan deletes", async () => {

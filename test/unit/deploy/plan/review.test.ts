@@ -187,6 +187,7 @@ case "$*" in
   "env open shop/kafka/base "*) echo '{"environmentVariables":{"A":"base","B":2},"files":{"KUBECONFIG":"one"}}' ;;
   "env open shop/default/prod "*) echo '{"environmentVariables":{"A":"prod"},"files":{"KUBECONFIG":"two"}}' ;;
   env*) echo "error: no such environment" >&2; exit 1 ;;
+  "stack export"*) echo "{}" ;;
   preview*) exit 1 ;;
 esac\n`;
     writeFileSync(join(dir, "bin", "pulumi"), script, { mode: 0o755 });
