@@ -6,14 +6,16 @@ const PATCH = JSON.stringify({ spec: { updateStrategy: { ...NODE_UPDATE_STRATEGY
 
 export function rollingSetProblems({ facts: { rewrittenSets = [] }, settings }: ClusterRuleInput): ClusterProblem[] {
   if (rewrittenSets.length === 0) return [];
+  const { context } = settings.kubernetes;
+  const target = `${context ? `--context ${context} ` : ""}-n ${settings.namespace.name}`;
   return [
     {
       rule: "admission-restarts-pods",
       severity: "error",
       path: "namespace.name",
-      found: `an admission policy that changes the pod template of StatefulSet ${rewrittenSets.join(", ")}, whose pods Kubernetes would then restart`,
+      found: `an admission policy that changes the pod template of ${rewrittenSets.map((name) => `StatefulSet ${name}`).join(" and ")}, whose pods Kubernetes would then restart`,
       expected: "the update strategy OnDelete, which this deployment would set too late",
-      remedy: `run \`kubectl -n ${settings.namespace.name} patch statefulset ${rewrittenSets.join(" ")} --type merge -p '${PATCH}'\`, which restarts no pod`,
+      remedy: `run \`kubectl ${target} patch statefulset ${rewrittenSets.join(" ")} --type merge -p '${PATCH}'\`, which restarts no pod`,
       isFinal: true,
     },
   ];
