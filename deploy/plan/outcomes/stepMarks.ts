@@ -16,7 +16,7 @@ export const RECONCILE_JOB = "topics-reconcile";
 export const PRE_CHANGE_BACKUP_JOB = "backup-ahead-job";
 
 /** A replacement also has the steps `delete-replaced` and `replace`, which finish before the new Job exists. */
-const APPLYING_OPS: ReadonlySet<string> = new Set(["create", "create-replacement", "update"]);
+export const APPLYING_OPS: ReadonlySet<string> = new Set(["create", "create-replacement", "update"]);
 
 /** Returns the step that creates or updates a resource of a platform. */
 export const findApplyingStep = (steps: readonly Step[], resource: string, platform?: string): Step | undefined =>

@@ -1,13 +1,13 @@
 /** Finds out from the steps of a failed deployment whether it has left the repair waiting. */
 import { DEPLOYMENT_MARKER_NAME, listSecretName } from "../../../components/repair/names.ts";
 import type { Step } from "../../engine/results.ts";
-import type { DeploymentSteps } from "./stepMarks.ts";
+import { APPLYING_OPS, type DeploymentSteps } from "./stepMarks.ts";
 
 export const WAITING_REPAIR_NOTICE =
   "The repair is off until a deployment finishes, so deleted and edited objects are not restored in the meantime.";
 
 const writes = (steps: readonly Step[], name: string): boolean =>
-  steps.some(({ op, objectName }) => objectName === name && ["create", "create-replacement", "update"].includes(op));
+  steps.some(({ op, objectName }) => objectName === name && APPLYING_OPS.has(op));
 
 const concerns = (steps: readonly Step[], name: string): boolean =>
   steps.some(({ op, objectName }) => objectName === name && op !== "refresh");
