@@ -49,6 +49,7 @@ import {
   readPreviousUpdate,
   readStackState,
 } from "./state/read.ts";
+import { selectUnchangedObjects } from "./state/rewrittenFields.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
 import { inspectCertificateSecrets } from "./state/usedIdentities/certificateSecrets.ts";
 import { NO_USED_IDENTITIES } from "./state/usedIdentities/record.ts";
@@ -70,7 +71,7 @@ export interface CheckedDeployment {
   readonly podWork: PodWork | undefined;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
   readonly fixedObjects: readonly LiveKubernetesObject[];
-  /** The objects in Pulumi's state. The list is empty unless the deploy library has found them reliable. */
+  /** The unchanged objects in Pulumi's state. The list is empty unless the deploy library has found them reliable. */
   readonly storedObjects: readonly LiveKubernetesObject[];
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
@@ -252,7 +253,7 @@ async function runChecks(
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
-    storedObjects: request.isStateReliable === true ? stored : [],
+    storedObjects: request.isStateReliable === true ? selectUnchangedObjects(previous, settings, stored) : [],
     podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets, needsWindow }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,

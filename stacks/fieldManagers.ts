@@ -14,7 +14,7 @@ import {
   findPulumiManager,
 } from "../components/shared/api/fieldManager.ts";
 import { shortDigest } from "../components/shared/digest.ts";
-import type { ComponentSpec, PlatformObject } from "../components/shared/objects.ts";
+import { type ComponentSpec, mapKubernetesObjects, type PlatformObject } from "../components/shared/objects.ts";
 import type { StateResources } from "./state/engineCalls.ts";
 import type { LiveKubernetesObject } from "./state/manualEdits/objects.ts";
 import type { PlatformLocation } from "./state/read.ts";
@@ -83,12 +83,9 @@ export function withFieldManagers(
   const managers = new Map<PlatformObject, string | undefined>(
     targets.map(({ spec, address }) => [spec, lookUp(address)]),
   );
-  const annotateGroup = (group: ComponentSpec): ComponentSpec => ({ ...group, objects: group.objects.map(annotate) });
-  function annotate(object: PlatformObject): PlatformObject {
-    if (object.kind === "Group") return annotateGroup(object);
+  return mapKubernetesObjects(specs, (object) => {
     const manager = managers.get(object);
-    if (manager === undefined || !("body" in object)) return object;
+    if (manager === undefined) return object;
     return { ...object, annotations: { ...object.annotations, [FIELD_MANAGER_ANNOTATION]: manager } };
-  }
-  return specs.map(annotateGroup);
+  });
 }

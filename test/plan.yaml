@@ -23,6 +23,9 @@ engine/jars:
 engine/site:
   class: always
   last: {passed: 3, seconds: 17, date: 2027-01-02, commit: ee350b3e}
+clouds/autoscaler:
+  class: rotation
+  folders: [stacks/state/autoscaling.ts, stacks/state/rewrittenFields.ts]
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]

@@ -124,6 +124,27 @@ export const listKubernetesObjects = (
     return object.kind === "Password" || object.kind === "RandomId" || object.kind === "Issued" ? [] : [object];
   });
 
+type ObjectWithBody = KubernetesObjectSpec<KubernetesKind>;
+
+/** Returns the specs with `change` applied to each Kubernetes object except Namespaces, also in nested component specs. */
+export function mapKubernetesObjects(
+  specs: readonly ComponentSpec[],
+  change: (object: ObjectWithBody) => ObjectWithBody,
+): ComponentSpec[] {
+  const inGroup = (group: ComponentSpec): ComponentSpec => ({ ...group, objects: group.objects.map(inObject) });
+  function inObject(object: PlatformObject): PlatformObject {
+    if (object.kind === "Group") return inGroup(object);
+    return "body" in object ? change(object) : object;
+  }
+  return specs.map(inGroup);
+}
+
+/** Adds Pulumi's property paths to the object's option `ignoreChanges`. */
+export const withIgnoredChanges = (object: ObjectWithBody, paths: readonly string[]): ObjectWithBody => ({
+  ...object,
+  options: { ...object.options, ignoreChanges: [...(object.options?.ignoreChanges ?? []), ...paths] },
+});
+
 /** Returns all objects of one kind, including those in nested component specs. */
 export const filterByKind = <K extends KubernetesKind>(
   objects: readonly PlatformObject[],

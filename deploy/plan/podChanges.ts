@@ -54,31 +54,39 @@ function formatRestart({ op, diff }: Step, pods: StepPods, undoesEdits: boolean)
 /** Returns what the program has planned for the StatefulSet of a step, if that is a set of Kafka or ZooKeeper nodes. */
 const findNodeSet = ({ platformPlans = [] }: OperationResult, step: Step): PodSetChange | undefined =>
   platformPlans
-    .filter((plan) => isStatefulSetOf(plan, step))
+    .filter((plan) => isObjectOf(plan, "StatefulSet", step))
     .flatMap(({ restarts }) => restarts.nodeSets)
     .find(({ name }) => name === step.objectName);
 
 /** The resources of a named platform have its component as their parent, and its name in front. */
-const isStatefulSetOf = ({ name }: PlatformPlan, { type, urn, ...step }: Step): boolean =>
-  type.endsWith(":StatefulSet") &&
+const isObjectOf = ({ name }: PlatformPlan, kind: string, { type, urn, ...step }: Step): boolean =>
+  type.endsWith(`:${kind}`) &&
   (name === undefined ? !urn.includes(PLATFORM_RESOURCE_TYPE) : step.name.startsWith(resourceNamePrefix(name)));
 
 const announcesKsqldbRestart = ({ platformPlans = [] }: OperationResult, step: Step): boolean =>
   step.objectName === SHARED_SERVICES.ksqldb.app &&
-  platformPlans.some((plan) => isStatefulSetOf(plan, step) && plan.restarts.ksqldb.length > 0);
+  platformPlans.some((plan) => isObjectOf(plan, "StatefulSet", step) && plan.restarts.ksqldb.length > 0);
+
+/** The engine's step has only the stored number of replicas, and not the number that an autoscaler has chosen since. */
+function countPods({ platformPlans = [] }: OperationResult, step: Step): StepPods | undefined {
+  const { pods, op, objectName = "" } = step;
+  const running = platformPlans.find((plan) => isObjectOf(plan, "Deployment", step))?.keptReplicas?.[objectName];
+  return op === "update" && running !== undefined ? { ...pods, before: running, after: running } : pods;
+}
 
 export function formatPodChanges(plan: OperationResult): string[] {
   const { restartPlan, steps } = plan;
   const unpredicted = changedResources(steps).flatMap((step) => {
-    if (step.pods === undefined) return [];
+    const pods = countPods(plan, step);
+    if (pods === undefined) return [];
     const nodeSet = findNodeSet(plan, step);
     const undoesEdits = findUndoneChanges(plan, step).some(isInPodTemplate);
     // A new template alone restarts no node, because the restart Job does only what `restartPlan` announces.
     const isPredicted =
       nodeSet?.restart === true || announcesKsqldbRestart(plan, step) || (isNodeSetStep(step) && step.op === "update");
-    const restart = isPredicted ? [] : formatRestart(step, step.pods, undoesEdits);
+    const restart = isPredicted ? [] : formatRestart(step, pods, undoesEdits);
     const isScalingPredicted = nodeSet !== undefined && nodeSet.replicas[0] !== nodeSet.replicas[1];
-    const scaling = isScalingPredicted ? [] : formatScaling(step.pods);
+    const scaling = isScalingPredicted ? [] : formatScaling(pods);
     return restart.length + scaling.length === 0 ? [] : [{ step, nodeSet, restart, changes: [...restart, ...scaling] }];
   });
   // The settings predict no restart if, for example, a StatefulSet is replaced.

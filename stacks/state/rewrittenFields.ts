@@ -1,15 +1,19 @@
 /**
  * Keeps a deployment from applying an unchanged object again and again. The provider compares the program's values with
  * the object that the API server returned. So if a policy rewrites an image, every deployment would update the workloads
- * and run all Jobs again, and it would undo an autoscaler that has acted while Pulumi waited. After an update of only the
- * metadata, the provider may also have stored the labels and annotations of an earlier watch event.
+ * and run all Jobs again. After an update of only the metadata, the provider may also have stored the labels and
+ * annotations of an earlier watch event.
  */
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
-import type { ComponentSpec, PlatformObject } from "../../components/shared/objects.ts";
+import { type ComponentSpec, mapKubernetesObjects, withIgnoredChanges } from "../../components/shared/objects.ts";
 import { containsValue, getField, hasExtraValue, isNested } from "../apiServer/fieldValues.ts";
+import { ignoreObjectGenerationError } from "../contents.ts";
+import { REPLICAS_PATH } from "./autoscaling.ts";
+import { previousSettings } from "./foreignObjects.ts";
 import { resumedMetadata, resumedSpec } from "./interrupted.ts";
-import { indexObjects, type LiveKubernetesObject } from "./manualEdits/objects.ts";
+import { indexObjects, keyOfObject, type LiveKubernetesObject, listDesiredObjects } from "./manualEdits/objects.ts";
+import type { PreviousUpdate } from "./read.ts";
 
 /** Returns Pulumi's property paths of the values in `declared` that the API server has returned differently. */
 function listRewrittenPaths(declared: unknown, seen: unknown, path: string, name: string): string[] {
@@ -22,15 +26,40 @@ function listRewrittenPaths(declared: unknown, seen: unknown, path: string, name
 }
 
 /** The claim templates of a StatefulSet are left out, because they keep their first values after the volumes have grown. */
-const comparedFields = (metadata: unknown, spec: unknown) => ({
-  metadata: { labels: getField(metadata, "labels") ?? {}, annotations: getField(metadata, "annotations") ?? {} },
-  spec: { ...(spec as object), volumeClaimTemplates: undefined },
-});
+function comparedFields(object: unknown, keepsReplicas: boolean): { metadata: object; spec: object } {
+  const [metadata, spec] = [getField(object, "metadata"), getField(object, "spec")];
+  return {
+    metadata: { labels: getField(metadata, "labels") ?? {}, annotations: getField(metadata, "annotations") ?? {} },
+    spec: { ...(spec as object), volumeClaimTemplates: undefined, ...(keepsReplicas && { replicas: undefined }) },
+  };
+}
 
 /**
- * Returns the specs with `ignoreChanges` for the rewritten fields. An object that has changed ignores nothing, so its
+ * Returns the stored objects without those whose `spec` the new settings change. The stored inputs do not show every such
+ * change, because the provider keeps the old inputs if a stack file adopts a rewritten value.
+ */
+export function selectUnchangedObjects(
+  previous: PreviousUpdate,
+  settings: Settings,
+  stored: readonly LiveKubernetesObject[],
+): readonly LiveKubernetesObject[] {
+  const applied = previousSettings(previous, settings);
+  if (applied === undefined) return stored;
+  const specs = new Map(listDesiredObjects(settings).map((object) => [keyOfObject(object), object.manifest.spec]));
+  const unchanged = new Map(indexObjects(stored));
+  for (const object of ignoreObjectGenerationError(() => listDesiredObjects(applied))) {
+    const key = keyOfObject(object);
+    const [before, after] = [object.manifest.spec, specs.get(key)].map((spec) => comparedFields({ spec }, false));
+    if (!containsValue(before, after)) unchanged.delete(key);
+  }
+  return [...unchanged.values()];
+}
+
+/**
+ * Returns the specs with `ignoreChanges` for the rewritten fields. An object that has changed gets none, so its
  * update applies all values and undoes manual changes, as the plan says.
- * @param stored the objects in Pulumi's state. Pass none unless the library's request has `isStateReliable`.
+ * @param specs the result of `ignoreKeptReplicas`
+ * @param stored the result of {@link selectUnchangedObjects}. Pass none unless the library's request has `isStateReliable`.
  * @param resumed see `forceFullUpdate` in stacks/state/interrupted.ts
  */
 export function ignoreRewrittenFields(
@@ -40,24 +69,21 @@ export function ignoreRewrittenFields(
   resumed: number,
 ): ComponentSpec[] {
   const storedByKey = indexObjects(stored);
-  const inGroup = (group: ComponentSpec): ComponentSpec => ({ ...group, objects: group.objects.map(inObject) });
-  function inObject(object: PlatformObject): PlatformObject {
-    if (object.kind === "Group") return inGroup(object);
-    if (!("body" in object)) return object;
+  return mapKubernetesObjects(specs, (object) => {
     const { name, namespace = home.name, labels, annotations, body, options } = object;
     const kind = object.kind === "CustomResource" ? object.body.kind : object.kind;
     const metadata = resumedMetadata(kind, { name, labels, annotations }, resumed);
     const seen = storedByKey.get([kind, plainNamespaceName(namespace), metadata.name].join());
     if (seen === undefined) return object;
-    const declared = comparedFields(metadata, resumedSpec(kind, getField(body, "spec") ?? {}, resumed));
-    const returned = comparedFields(seen.metadata, getField(seen, "spec"));
+    const keepsReplicas = options?.ignoreChanges?.includes(REPLICAS_PATH) === true;
+    const spec = resumedSpec(kind, getField(body, "spec") ?? {}, resumed);
+    const declared = comparedFields({ metadata, spec }, keepsReplicas);
+    const returned = comparedFields(seen, keepsReplicas);
+    const sent = comparedFields(getField(seen, "__inputs"), keepsReplicas);
     const paths = (["metadata", "spec"] as const).flatMap((key) =>
       listRewrittenPaths(declared[key], returned[key], key, key),
     );
-    const inputs = getField(seen, "__inputs");
-    const sent = comparedFields(getField(inputs, "metadata"), getField(inputs, "spec"));
-    if (paths.length === 0 || !containsValue(sent, declared) || hasExtraValue(sent, declared)) return object;
-    return { ...object, options: { ...options, ignoreChanges: [...(options?.ignoreChanges ?? []), ...paths] } };
-  }
-  return specs.map(inGroup);
+    const hasChanged = !containsValue(sent, declared) || hasExtraValue(sent, declared);
+    return paths.length === 0 || hasChanged ? object : withIgnoredChanges(object, paths);
+  });
 }

@@ -5,7 +5,7 @@ import { promisify } from "node:util";
 import { KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
-import { RefusedByRuleError, ResourceFailedError } from "../../deploy/index.ts";
+import { planParts, RefusedByRuleError, ResourceFailedError } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
@@ -14,6 +14,7 @@ import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { runRepair } from "../support/cluster/repair.ts";
 import { trackStoppedPods } from "../support/cluster/restarts.ts";
 import { runUnderLoad, THREE_BROKERS } from "../support/cluster/threeBrokers.ts";
+import { runInBackground } from "../support/demanding/controllers.ts";
 import { DemandingPlatform } from "../support/demanding/profile.ts";
 import { checkOutRelease } from "../support/engine/released.ts";
 
@@ -131,6 +132,23 @@ describe("three brokers with TLS, Connect and monitoring in the demanding profil
       await platform.pods.core.readNamespacedService({ namespace, name: "kafka" });
       assert.deepEqual([await read("metadata", "labels", "app"), await read("spec")], ["kafka-connect", spec]);
       await demanding.assertSettled();
+    }));
+
+  it("keep running in a refresh after the policy has changed, while Connect restarts one worker at a time", () =>
+    underLoad(demanding, async () => {
+      const { platform } = demanding;
+      const listStopped = await trackStoppedPods(platform.pods);
+      await demanding.advancePolicy();
+      const plan = planParts(await platform.preview({}, { refresh: true })).flatMap(({ lines }) => lines);
+      assert.match(plan.join("\n"), /^Deployment kafka-connect: 2 pods restart/m);
+      const readyWorkers: number[] = [];
+      const stopCounting = runInBackground(async () => {
+        readyWorkers.push((await demanding.readAutoscaledDeployment()).status?.readyReplicas ?? 0);
+      });
+      await platform.up({}, { refresh: true }).finally(stopCounting);
+      assert.equal(Math.min(...readyWorkers), 1);
+      await demanding.assertSettled();
+      assert.deepEqual(await listStopped(), []);
     }));
 
   it("report a failed Job with its own message, and say that the repair waits", async () => {

@@ -6,6 +6,7 @@
  * belongs to nobody. A later update with `--target` applies under the stack's manager too.
  */
 import { isDeepStrictEqual } from "node:util";
+import { isAutoscaler, isManualTool } from "../../shared/api/fieldManager.ts";
 import type { LiveObject, ManagedFields } from "./compare.ts";
 import { type FieldPath, getField, listFieldPaths, withField } from "./fieldSets.ts";
 import type { Manifest } from "./objectList.ts";
@@ -25,9 +26,6 @@ export interface ChangedField {
   readonly cause: "edited" | "claimed" | "shared";
 }
 
-/** The managers of kubectl and oc, and of the common user interfaces. Lens uses the name of its HTTP library. */
-const MANUAL_TOOLS = /^(?:kubectl|oc\b|k9s|node-fetch|Freelens|Headlamp|Mozilla|dashboard|GoogleCloudConsole)/i;
-
 const listFieldsOf = ({ metadata }: LiveObject, manager: string): Map<string, FieldPath> =>
   new Map(
     (metadata.managedFields ?? [])
@@ -40,15 +38,11 @@ const includesAll = (found: unknown, wanted: unknown): boolean =>
   Array.isArray(wanted) &&
   wanted.every((item) => found.some((other) => isDeepStrictEqual(other, item)));
 
-/**
- * Controllers are recognised by how they write, because their names differ between platforms. For example, the
- * horizontal pod autoscaler is called `kube-controller-manager`, `k3s` or `vpa-recommender`.
- */
 function findCause(live: LiveObject, applied: LiveObject, field: string, owner?: ManagedFields): ChangedField["cause"] {
-  if (owner === undefined || MANUAL_TOOLS.test(owner.manager)) return "edited";
+  if (owner === undefined || isManualTool(owner)) return "edited";
   // Nothing but a deployment may scale Kafka's nodes.
   if (field === "spec.replicas" && live.kind === "StatefulSet") return "edited";
-  if (owner.subresource === "scale") return "shared";
+  if (isAutoscaler(owner)) return "shared";
   // The list is replaced as a whole, so a controller that adds a pull Secret becomes the manager of all entries.
   if (field === "imagePullSecrets" && includesAll(live[field], applied[field])) return "shared";
   return owner.operation === "Apply" ? "claimed" : "edited";

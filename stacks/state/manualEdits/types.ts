@@ -7,6 +7,9 @@ export interface ObjectReference {
   readonly namespace?: string;
 }
 
+/** The running numbers of replicas that an update keeps, by the name of the Deployment. */
+export type KeptReplicas = Readonly<Record<string, number>>;
+
 /** A field that somebody changed outside the stack file, and that an update of its object undoes. */
 export interface ManualChange extends ObjectReference {
   /** The object as the warning refers to it, for example `Service kafka in namespace shop`. */

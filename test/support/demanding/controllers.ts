@@ -23,12 +23,16 @@ export function runInBackground(step: (signal: AbortSignal) => Promise<void>, pa
   };
 }
 
-/** Keeps a Deployment at two replicas, under the name that the horizontal pod autoscaler has in k3s. */
-export async function autoscale(kubeconfig: KubeConfig, namespace: string, name: string): Promise<void> {
+/**
+ * Keeps a Deployment at two replicas, under the name that the horizontal pod autoscaler has in k3s.
+ * @returns whether the Deployment had another number
+ */
+export async function autoscale(kubeconfig: KubeConfig, namespace: string, name: string): Promise<boolean> {
   const apps = kubeconfig.makeApiClient(AppsV1Api);
-  if ((await apps.readNamespacedDeploymentScale({ namespace, name })).spec?.replicas === 2) return;
+  if ((await apps.readNamespacedDeploymentScale({ namespace, name })).spec?.replicas === 2) return false;
   const body = [{ op: "add", path: "/spec/replicas", value: 2 }];
   await apps.patchNamespacedDeploymentScale({ namespace, name, body, fieldManager: "k3s" });
+  return true;
 }
 
 /** Adds a pull Secret to every ServiceAccount, by server-side apply with force, as OpenShift does. */

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { AppsV1Api, CoordinationV1Api } from "@kubernetes/client-node";
+import { AppsV1Api, CoordinationV1Api, type V1Deployment } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { pause, resume } from "../../../deploy/index.ts";
 import { cacheFolder } from "../../../local/cache.ts";
@@ -38,6 +38,7 @@ export class DemandingPlatform {
   readonly #autoscaled: string;
   #policyRevision: number | undefined;
   #hasNativeSidecars = true;
+  #timesScaled = 0;
 
   private constructor(platform: PlatformUnderTest, autoscaled: string) {
     this.platform = platform;
@@ -74,7 +75,9 @@ export class DemandingPlatform {
     stack.selectContext(join(this.#folder, "deployer"));
     this.#cleanups.push(
       runInBackground(() => addPullSecrets(kubeconfig, namespace)),
-      runInBackground(() => autoscale(kubeconfig, namespace, this.#autoscaled)),
+      runInBackground(async () => {
+        if (await autoscale(kubeconfig, namespace, this.#autoscaled)) this.#timesScaled++;
+      }),
     );
   }
 
@@ -122,19 +125,22 @@ export class DemandingPlatform {
     assert.notDeepEqual(await listStopped(), []);
   }
 
+  readAutoscaledDeployment(): Promise<V1Deployment> {
+    const { kubeconfig, namespace } = this.platform.stack;
+    return kubeconfig.makeApiClient(AppsV1Api).readNamespacedDeployment({ namespace, name: this.#autoscaled });
+  }
+
   /** Asserts that neither the repair nor another deployment finds anything to change. */
   async assertSettled(): Promise<void> {
-    const { kubeconfig, namespace } = this.platform.stack;
-    const readReplicas = async () =>
-      (await kubeconfig.makeApiClient(AppsV1Api).readNamespacedDeployment({ namespace, name: this.#autoscaled })).spec
-        ?.replicas;
-    await pollUntil("the autoscaler has acted", 30, async () => (await readReplicas()) === 2);
+    const isScaled = async () => (await this.readAutoscaledDeployment()).spec?.replicas === 2;
+    await pollUntil("the autoscaler has acted", 30, isScaled);
     for (let run = 0; run < REPAIR_RUNS; run++) {
       const { succeeded, log } = await runRepair(this.platform);
       assert.match(log, /^Checked \d+ objects[^\n]*\n$/);
       assert.ok(succeeded, log);
     }
     assert.deepEqual((await this.platform.up({}, { expectNoChanges: true })).steps, []);
+    assert.ok(this.#timesScaled <= 1, "A deployment or the repair has undone the work of the autoscaler.");
   }
 
   /** Runs `work` during a pause of an account that has only the documented Role for `pause`. */

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { deferred } from "../../../../components/shared/deferred.ts";
 import type { ComponentSpec } from "../../../../components/shared/objects.ts";
-import { ignoreRewrittenFields } from "../../../../stacks/state/rewrittenFields.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { ignoreRewrittenFields, selectUnchangedObjects } from "../../../../stacks/state/rewrittenFields.ts";
 import { settings } from "../../../support/settings/deployments.ts";
 
 const STACK = settings({ preset: "none" });
@@ -37,6 +38,18 @@ describe("the fields that the cluster has rewritten", () => {
     const { replicas: _, ...withoutReplicas } = specOf("connect:1");
     for (const declared of [specOf("connect:2"), specOf("connect:1", "2Gi"), withoutReplicas])
       assert.equal(ignoredPaths(declared, rewritten), undefined);
+  });
+
+  it("are applied if the settings change the object, whatever inputs the provider has stored", () => {
+    const withCpu = (cpu: string) =>
+      settings({ preset: "none", connect: { enabled: true, resources: { requests: { cpu } } } });
+    const stored = ["Deployment", "Service"].map((kind) => ({
+      kind,
+      metadata: { name: "kafka-connect", namespace: STACK.namespace.name },
+    }));
+    const previous = { applied: flattenAppliedSettings(withCpu("250m")) };
+    assert.deepEqual(selectUnchangedObjects(previous, withCpu("250m"), stored), stored);
+    assert.deepEqual(selectUnchangedObjects(previous, withCpu("100m"), stored), stored.slice(1));
   });
 
   it("are applied if only a label is added or removed", () => {
