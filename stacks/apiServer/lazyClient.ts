@@ -8,8 +8,11 @@ import type { Settings } from "../../components/settings.ts";
 import type { KubernetesClient } from "./client.ts";
 import type * as retry from "./retry.ts";
 
-/** The timeouts are short because the program only warns and continues if the API server does not respond. */
-const SHORT_TIMEOUTS = { timeoutMs: 10_000, retryMs: 2_000 };
+/**
+ * The program soon gives up on an API server that does not respond, and continues with a warning. It waits much longer for a
+ * busy one, which may ask for a pause of 32 seconds, because the deployment would otherwise run without its checks.
+ */
+const PROGRAM_TIMEOUTS = { timeoutMs: 10_000, retryMs: 2_000, busyRetryMs: 120_000 };
 
 /**
  * Returns a client for the same API server that the stack's Kubernetes provider uses.
@@ -25,7 +28,7 @@ export async function loadKubernetesClient(
     import("./kubeconfig.ts"),
     import("./retry.ts"),
   ]);
-  return { ...createKubernetesClient(resolveKubeconfigSource(kubernetes), SHORT_TIMEOUTS), ignoreStatus };
+  return { ...createKubernetesClient(resolveKubeconfigSource(kubernetes), PROGRAM_TIMEOUTS), ignoreStatus };
 }
 
 /** Loads the client's modules in a process that has nothing else to do yet. */

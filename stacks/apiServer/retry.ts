@@ -18,6 +18,8 @@ export interface ApiRetryOptions {
    * server is down.
    */
   readonly retryMs?: number;
+  /** How long a request is retried that the API server answers with status 429. Defaults to `retryMs`. */
+  readonly busyRetryMs?: number;
   /** Called once with the reason if a request keeps failing. */
   readonly say?: ((problem: string) => void) | undefined;
 }
@@ -29,9 +31,9 @@ export interface ApiRetryOptions {
  */
 export async function retryApiRequest<T>(
   request: () => Promise<T>,
-  { retryMs = 10_000, say }: ApiRetryOptions = {},
+  { retryMs = 10_000, busyRetryMs = retryMs, say }: ApiRetryOptions = {},
 ): Promise<T> {
-  const deadline = Date.now() + retryMs;
+  const start = Date.now();
   for (let attempt = 0; ; attempt += 1) {
     try {
       return await request();
@@ -40,9 +42,12 @@ export async function retryApiRequest<T>(
         Math.min(FIRST_PAUSE_MS * 2 ** Math.min(attempt, 8), LONGEST_PAUSE_MS),
         retryAfterMs(error),
       );
-      if (!isTransient(error) || Date.now() + pause > deadline) throw error;
+      const isBusy = error instanceof ApiException && error.code === 429;
+      const deadline = start + (isBusy ? busyRetryMs : retryMs);
+      if (!(isBusy || isApiUnavailable(error)) || Date.now() + pause > deadline) throw error;
       if (attempt === 1) say?.(describeApiError(error));
-      await sleep(pause);
+      // Requests that were rejected together would otherwise return together, and be rejected again.
+      await sleep(isBusy ? pause * (1 + Math.random() / 2) : pause);
     }
   }
 }
@@ -68,9 +73,6 @@ export function describeApiError(error: unknown): string {
   if (!(cause instanceof Error)) return getErrorMessage(error);
   return getErrorMessage(cause instanceof DOMException && cause.cause instanceof Error ? cause.cause : cause);
 }
-
-const isTransient = (error: unknown): boolean =>
-  isApiUnavailable(error) || (error instanceof ApiException && error.code === 429);
 
 /** Whether a request has failed because the API server is down or out of reach, and not because of the client's login. */
 export function isApiUnavailable(error: unknown): boolean {

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createKubernetesClient } from "../../../../stacks/apiServer/client.ts";
+import { loadKubernetesClient } from "../../../../stacks/apiServer/lazyClient.ts";
 
 describe("the client of the API server", () => {
   const kubeconfigOf = (port: number) =>
@@ -26,6 +27,24 @@ describe("the client of the API server", () => {
         createKubernetesClient(access, { timeoutMs: 300, retryMs, say }).core.readNamespace({ name: "a" });
       await assert.rejects(read(0), /no answer within 0\.3 s/);
       assert.equal((await read(50_000, () => (isSilent = false))).metadata?.name, "a");
+    } finally {
+      server.closeAllConnections();
+      server.close();
+    }
+  });
+
+  it("waits for a busy API server in the program, although the program soon gives up on an unavailable one", async () => {
+    const failures = [503, 429];
+    const server = createServer((_, response) => {
+      const headers = { "content-type": "application/json", "retry-after": "2" };
+      response.writeHead(failures.shift() ?? 200, headers).end('{"metadata":{"name":"a"}}');
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    try {
+      const kubeconfig = kubeconfigOf((server.address() as AddressInfo).port);
+      const { core } = await loadKubernetesClient({ kubeconfig, context: null });
+      await assert.rejects(core.readNamespace({ name: "a" }), { code: 503 });
+      assert.equal((await core.readNamespace({ name: "a" })).metadata?.name, "a");
     } finally {
       server.closeAllConnections();
       server.close();
