@@ -214,7 +214,7 @@ async function runChecks(
   // If somebody added or stopped nodes by hand, treat the previous deployment as unfinished. The preflight Job then
   // drains the extra nodes before they are removed, and the restart Job waits for the nodes that are created again.
   const stoppedSets = listStoppedNodeSets(previous, settings, live);
-  const mustRunJobs = manualChanges.hasExtraNodes || stoppedSets.length > 0;
+  const mustRunJobs = manualChanges.hasExtraNodes || stoppedSets.length > 0 || manualChanges.hasStaleReplicas;
   // The first deployment of an earlier release may have failed after it had created the StatefulSets.
   const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;

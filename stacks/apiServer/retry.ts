@@ -34,6 +34,7 @@ export async function retryApiRequest<T>(
   { retryMs = 10_000, busyRetryMs = retryMs, say }: ApiRetryOptions = {},
 ): Promise<T> {
   const start = Date.now();
+  let availableAt = start;
   for (let attempt = 0; ; attempt += 1) {
     try {
       return await request();
@@ -43,11 +44,12 @@ export async function retryApiRequest<T>(
         retryAfterMs(error),
       );
       const isBusy = error instanceof ApiException && error.code === 429;
-      const deadline = start + (isBusy ? busyRetryMs : retryMs);
+      const deadline = isBusy ? start + busyRetryMs : availableAt + retryMs;
       if (!(isBusy || isApiUnavailable(error)) || Date.now() + pause > deadline) throw error;
       if (attempt === 1) say?.(describeApiError(error));
       // Requests that were rejected together would otherwise return together, and be rejected again.
       await sleep(isBusy ? pause * (1 + Math.random() / 2) : pause);
+      if (isBusy) availableAt = Date.now();
     }
   }
 }

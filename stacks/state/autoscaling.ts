@@ -13,13 +13,13 @@ import {
 import { getAtPath } from "../../components/shared/settings/path.ts";
 import { componentSpecsForSettings, ignoreObjectGenerationError } from "../contents.ts";
 import { previousSettings } from "./foreignObjects.ts";
-import type { LiveKubernetesObject } from "./manualEdits/objects.ts";
+import { indexObjects, type LiveKubernetesObject } from "./manualEdits/objects.ts";
 import type { KeptReplicas } from "./manualEdits/types.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 export const REPLICAS_PATH = "spec.replicas";
 
-const readReplicas = (object: object): number => Number(getAtPath(object, ["spec", "replicas"]));
+const readReplicas = (object: unknown): number => Number(getAtPath(object, ["spec", "replicas"]));
 
 /** A Deployment with the strategy `Recreate` is left out, because it must not have a second pod. */
 function listDeclaredReplicas(settings: Settings): ReadonlyMap<string, number> {
@@ -33,31 +33,46 @@ function listDeclaredReplicas(settings: Settings): ReadonlyMap<string, number> {
   );
 }
 
+const hasAutoscaler = (deployment: LiveKubernetesObject | undefined): boolean =>
+  deployment?.metadata?.managedFields?.some(isAutoscaler) === true;
+
+export interface DeploymentScaling {
+  readonly keptReplicas: KeptReplicas;
+  /**
+   * Whether the stack file changes to a number that a refresh has stored, but that no longer runs. The provider would see
+   * no difference, so the deployment must send every object.
+   */
+  readonly hasStaleReplicas: boolean;
+}
+
 /**
- * Finds the Deployments that an update must not scale. They include those that run the stack file's number, because an
- * autoscaler may act for the first time during the deployment.
- *
- * The stack file's number is the minimum, because Jobs and alerts rely on that many pods. A changed number is applied,
- * because an autoscaler stays the field's manager even after it was removed.
+ * Finds the Deployments that an update must not scale. The stack file's number is the minimum, because Jobs and alerts
+ * rely on that many pods. A changed number is applied, because an autoscaler stays the field's manager after its removal.
  */
-export function findKeptReplicas(
+export function planDeploymentScaling(
   previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],
-): KeptReplicas {
-  const deployments = live.filter(({ kind }) => kind === "Deployment");
-  const applied = deployments.length === 0 ? undefined : previousSettings(previous, settings);
-  if (applied === undefined) return {};
+  stored: readonly LiveKubernetesObject[],
+): DeploymentScaling {
+  const deployments = indexObjects(live.filter(({ kind }) => kind === "Deployment"));
+  const applied = deployments.size === 0 ? undefined : previousSettings(previous, settings);
+  const keptReplicas: Record<string, number> = {};
+  let hasStaleReplicas = false;
+  if (applied === undefined) return { keptReplicas, hasStaleReplicas };
   const [before, after] = [listDeclaredReplicas(applied), listDeclaredReplicas(settings)];
-  const kept: Record<string, number> = {};
-  for (const deployment of deployments) {
+  const storedByKey = indexObjects(stored);
+  for (const [key, deployment] of deployments) {
     const name = deployment.metadata?.name ?? "";
-    const hasAutoscaler = deployment.metadata?.managedFields?.some(isAutoscaler) === true;
-    const [running, declared] = [readReplicas(deployment), after.get(name)];
-    if (declared === undefined || declared !== before.get(name)) continue;
-    if (running === declared || (running > declared && hasAutoscaler)) kept[name] = running;
+    const [running, declared, seen] = [readReplicas(deployment), after.get(name), storedByKey.get(key)];
+    if (declared === undefined) continue;
+    const isAutoscaled = running >= declared && hasAutoscaler(deployment);
+    // The state still has the autoscaler's number, which would cause a needless update.
+    const wasScaledBack = running === declared && hasAutoscaler(seen);
+    if (declared !== before.get(name)) hasStaleReplicas ||= running !== declared && readReplicas(seen) === declared;
+    else if (isAutoscaled || wasScaledBack) keptReplicas[name] = running;
   }
-  return kept;
+  return { keptReplicas, hasStaleReplicas };
 }
 
 /** The provider sends the running value of an ignored field, or leaves the field out if only other managers own it. */

@@ -9,7 +9,7 @@ import type { SettingsProblem } from "../../components/shared/settings/problem.t
 import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
-import { findKeptReplicas, REPLICAS_PATH } from "./autoscaling.ts";
+import { type DeploymentScaling, planDeploymentScaling, REPLICAS_PATH } from "./autoscaling.ts";
 import { isInterrupted } from "./history.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
@@ -25,7 +25,7 @@ import {
   listDesiredObjects,
   toReference,
 } from "./manualEdits/objects.ts";
-import type { KeptReplicas, ManualChange, ObjectReference } from "./manualEdits/types.ts";
+import type { ManualChange, ObjectReference } from "./manualEdits/types.ts";
 import {
   describeManualChange,
   lookupFailedWarning,
@@ -37,7 +37,7 @@ import type { PreviousUpdate } from "./read.ts";
 
 export { type LiveKubernetesObject, type LiveObjectLookup, listLiveObjectsInCluster } from "./manualEdits/objects.ts";
 
-export interface ManualChanges {
+export interface ManualChanges extends DeploymentScaling {
   readonly changes: readonly ManualChange[];
   /** One warning for each change, or a single warning if the running objects could not be listed. */
   readonly warnings: readonly SettingsProblem[];
@@ -47,7 +47,6 @@ export interface ManualChanges {
   readonly missingObjectWarnings: readonly SettingsProblem[];
   /** Whether brokers or controllers were added by hand. They must be drained before their StatefulSet is scaled down again. */
   readonly hasExtraNodes: boolean;
-  readonly keptReplicas: KeptReplicas;
 }
 
 /** What is known about the running objects apart from their fields. */
@@ -66,6 +65,7 @@ const NO_MANUAL_CHANGES: ManualChanges = {
   missingObjectWarnings: [],
   hasExtraNodes: false,
   keptReplicas: {},
+  hasStaleReplicas: false,
 };
 
 /**
@@ -91,7 +91,7 @@ export async function findManualChanges(
   }
   const stopped = listStoppedNodeSets(previous, settings, live);
   const extra = setsWithExtraNodes(previous, settings, live);
-  const keptReplicas = findKeptReplicas(previous, settings, live);
+  const scaling = planDeploymentScaling(previous, settings, live, stored);
   const nodeSets = planPodChangesIfKnown(previous, settings, rolledOut) ?? [];
   // A StatefulSet may have the template of an interrupted deployment although none of its pods has.
   const templateChanges = (isUnfinished(previous) && planPodChangesIfKnown(previous, settings)) || nodeSets;
@@ -107,7 +107,7 @@ export async function findManualChanges(
       nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : withoutRestart;
     const sizeOutcome = extra.has(name) ? "drained" : stopped.some((set) => set.name === name) ? "started" : outcome;
     for (const conflict of conflicts) {
-      if (kind === "Deployment" && conflict.path === REPLICAS_PATH && name in keptReplicas) continue;
+      if (kind === "Deployment" && conflict.path === REPLICAS_PATH && name in scaling.keptReplicas) continue;
       const isNodeCount = kind === "StatefulSet" && conflict.path === REPLICAS_PATH;
       const subject = { ...toReference(object.desired), title: formatTitle(object.desired, desired, settings) };
       found.push(describeManualChange(subject, conflict, isNodeCount ? sizeOutcome : outcome));
@@ -119,7 +119,7 @@ export async function findManualChanges(
     missingObjects: missing.map(toReference),
     missingObjectWarnings: missing.length === 0 ? [] : [missingObjectWarning(missing.map(toReference))],
     hasExtraNodes: extra.size > 0,
-    keptReplicas,
+    ...scaling,
   };
 }
 

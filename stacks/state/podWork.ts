@@ -28,7 +28,7 @@ export interface StoppedNodeSet {
 /** What the checks before the deployment have found. */
 interface DeploymentFindings extends Pick<PodWork, "needsWindow"> {
   readonly rolledOut?: RolledOutTemplates | undefined;
-  /** Whether nodes were added or stopped by hand, so that every Job must run. */
+  /** Whether every Job must run, for example because nodes were added or stopped by hand. */
   readonly mustRunJobs?: boolean;
   readonly stoppedSets?: readonly StoppedNodeSet[];
 }

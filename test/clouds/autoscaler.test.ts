@@ -1,7 +1,7 @@
 /** Tests what the real provider does to a Deployment that an autoscaler has scaled, while a policy rewrites its image. */
 import assert from "node:assert/strict";
 import { KubeConfig, type V1Deployment } from "@kubernetes/client-node";
-import { type DeployEvent, type DeployOptions, planParts } from "../../deploy/index.ts";
+import { type DeployOptions, planParts } from "../../deploy/index.ts";
 import { CloudStack } from "../support/clouds/cloudStack.ts";
 import { type ImitatedCloud, sharedCloud } from "../support/clouds/imitatedCloud.ts";
 import { installWebhook } from "../support/cluster/webhook.ts";
@@ -48,16 +48,6 @@ describe("a Deployment with an autoscaler", () => {
     await stack.remove();
   });
 
-  it("keeps the replicas of an autoscaler that first acts during the deployment", async () => {
-    stack.configure({ kafka: { heap: "300m" }, connect: { heap: "280m" } });
-    let scaling: Promise<unknown> | undefined;
-    const onEvent = (event: DeployEvent): void => {
-      if ("step" in event && event.step.type.endsWith(":StatefulSet")) scaling ??= scale(4);
-    };
-    assert.equal(await deploy({ onEvent }), 4);
-    await scaling;
-  });
-
   it("keeps its replicas in an update, whose plan counts the running pods", async () => {
     await scale(3);
     stack.configure({ connect: { heap: "300m" } });
@@ -88,5 +78,16 @@ describe("a Deployment with an autoscaler", () => {
     assert.equal(await deploy({ refresh: true }), 2);
     await scale(3, "kubectl");
     assert.equal(await deploy({ refresh: true }), 2);
+  });
+
+  it("gets a new number that a refresh has stored earlier, in a cluster without the policy", async () => {
+    await removeWebhook();
+    await deploy({ refresh: true });
+    await scale(4);
+    await deploy({ refresh: true });
+    await scale(2, "kubectl");
+    assert.deepEqual((await stack.preview()).steps, []);
+    stack.configure({ connect: { replicas: 4 } });
+    assert.equal(await deploy(), 4);
   });
 });
