@@ -45,7 +45,8 @@ async function applyRemedyOfRefusal({ platform }: DemandingPlatform, rule: strin
   const [problem, ...others] = error.problems;
   assert.deepEqual([problem?.rule, others], [rule, []]);
   const [, args] = /`kubectl (.*)`/.exec(problem?.remedy ?? "") ?? [];
-  const env = { KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig };
+  // Without HOME, kubectl writes its cache to the working directory.
+  const env = { ...process.env, KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig };
   await promisify(exec)(`"${findKubectl(cacheFolder())}" ${args}`, { env });
 }
 
