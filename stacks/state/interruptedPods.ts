@@ -18,12 +18,21 @@ import type { PreviousUpdate } from "./read.ts";
 import { findRestartCauses, tryFindPodSet } from "./restartCauses.ts";
 import { type PodSetChange, planPodChanges } from "./restartPlan.ts";
 
+const withoutRegistry = (image: unknown): string => String(image).replace(/^.*\//, "");
+
+/** Whether an admission policy has made `found` from the image `after`, by changing its registry or adding a digest. */
+function isRewrittenImage(found: unknown, before: unknown, after: unknown): boolean {
+  const names = [withoutRegistry(found), withoutRegistry(found).replace(/(:.+)@.*/, "$1")];
+  return names.includes(withoutRegistry(after)) && !names.includes(withoutRegistry(before));
+}
+
 /**
  * Whether `found` already contains the change from `before` to `after`. Only the fields that change are compared,
  * because the API server adds defaults to `found`.
  */
 export function hasTemplateChange(found: unknown, before: unknown, after: unknown, name = ""): boolean {
   if (after instanceof DeferredValue) return true;
+  if (name === "image" && typeof after === "string" && isRewrittenImage(found, before, after)) return true;
   // The API server rewrites quantities, for example 1024Mi as 1Gi.
   if (!isNested(after))
     return before === after || found === after || (Boolean(after) && containsValue(found, after, name));

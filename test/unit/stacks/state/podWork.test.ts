@@ -172,6 +172,16 @@ describe("the work of the restart Jobs", () => {
       assert.deepEqual(plan(interrupted(), OLD, live), { restart: "none", text: "" });
   });
 
+  it("recognises the image that the pods run although a policy has rewritten it", () => {
+    const image = (name: string): SettingsInput => ({ kafka: { image: name } });
+    const [first, pinned] = [image("a.test/kafka:1"), image(`mirror.test/kafka:1@sha256:${"0".repeat(64)}`)];
+    const goBack = (attempt: string, running: SettingsInput) =>
+      plan(begun(deployed(first), image(attempt)), first, brokers(running, [running, running, running])).restart;
+    assert.equal(goBack("a.test/kafka:2", pinned), "none");
+    assert.equal(goBack("a.test/kafka:2", image("mirror.test/kafka:2")), "reverted");
+    assert.equal(goBack("b.test/kafka:1", pinned), "reverted");
+  });
+
   it("compares the whole template if the record has only the digest of the interrupted deployment", () => {
     const last = interrupted();
     const former = { ...last, record: { ...(last.record ?? assert.fail()), edits: [] } };
