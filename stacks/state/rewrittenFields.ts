@@ -9,6 +9,7 @@ import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import { type ComponentSpec, mapKubernetesObjects, withIgnoredChanges } from "../../components/shared/objects.ts";
 import { containsValue, getField, hasExtraValue, isNested } from "../apiServer/fieldValues.ts";
 import { ignoreObjectGenerationError } from "../contents.ts";
+import { copySettings, listChangedSettings } from "../maintenance/changedSettings.ts";
 import { REPLICAS_PATH } from "./autoscaling.ts";
 import { previousSettings } from "./foreignObjects.ts";
 import { resumedMetadata, resumedSpec } from "./interrupted.ts";
@@ -45,9 +46,11 @@ export function selectUnchangedObjects(
 ): readonly LiveKubernetesObject[] {
   const applied = previousSettings(previous, settings);
   if (applied === undefined) return stored;
+  // The state does not keep the order of keys, which decides the order of containers and volumes.
+  const oldSettings = copySettings(settings, applied, listChangedSettings(applied, settings));
   const specs = new Map(listDesiredObjects(settings).map((object) => [keyOfObject(object), object.manifest.spec]));
   const unchanged = new Map(indexObjects(stored));
-  for (const object of ignoreObjectGenerationError(() => listDesiredObjects(applied))) {
+  for (const object of ignoreObjectGenerationError(() => listDesiredObjects(oldSettings))) {
     const key = keyOfObject(object);
     const [before, after] = [object.manifest.spec, specs.get(key)].map((spec) => comparedFields({ spec }, false));
     if (!containsValue(before, after)) unchanged.delete(key);

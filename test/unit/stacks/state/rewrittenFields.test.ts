@@ -52,6 +52,17 @@ describe("the fields that the cluster has rewritten", () => {
     assert.deepEqual(selectUnchangedObjects(previous, withCpu("100m"), stored), stored.slice(1));
   });
 
+  it("stay ignored although the state has another order of keys than the stack file", () => {
+    const source = (name: string) => ({ image: `plugins.test/${name}:1` });
+    const next = settings({
+      preset: "none",
+      connect: { enabled: true, plugins: { s3: source("s3"), jdbc: source("jdbc") } },
+    });
+    const stored = [{ kind: "Deployment", metadata: { name: "kafka-connect", namespace: STACK.namespace.name } }];
+    const sorted = Object.entries(flattenAppliedSettings(next)).sort(([a], [b]) => a.localeCompare(b));
+    assert.deepEqual(selectUnchangedObjects({ applied: Object.fromEntries(sorted) }, next, stored), stored);
+  });
+
   it("are applied if only a label is added or removed", () => {
     const labels = { team: "payments" };
     for (const options of [{ labels }, { inputs: { metadata: { labels } } }])
