@@ -70,8 +70,9 @@ const announcesKsqldbRestart = ({ platformPlans = [] }: OperationResult, step: S
 /** The engine's step has only the stored number of replicas, and not the number that an autoscaler has chosen since. */
 function countPods({ platformPlans = [] }: OperationResult, step: Step): StepPods | undefined {
   const { pods, op, objectName = "" } = step;
-  const running = platformPlans.find((plan) => isObjectOf(plan, "Deployment", step))?.keptReplicas?.[objectName];
-  return op === "update" && running !== undefined ? { ...pods, before: running, after: running } : pods;
+  const running = platformPlans.find((plan) => isObjectOf(plan, "Deployment", step))?.runningReplicas?.[objectName];
+  if (op !== "update" || pods === undefined || running === undefined) return pods;
+  return { ...pods, before: running.count, after: running.isKept ? running.count : pods.after };
 }
 
 export function formatPodChanges(plan: OperationResult): string[] {

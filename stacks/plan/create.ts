@@ -45,7 +45,7 @@ export function createPlan(sources: PlanSources): PlatformPlan {
     ...planChanges(decision.previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
     manualChanges: manualChanges.changes,
     missingObjects: isPlatformFound ? manualChanges.missingObjects : [],
-    keptReplicas: manualChanges.keptReplicas,
+    runningReplicas: manualChanges.runningReplicas,
     ...(waiting && { held: waiting.change }),
     ...(previous.held && { lastHeld: previous.held }),
     ...(decision.restartsOutsideWindow && { restartsOutsideWindow: true }),

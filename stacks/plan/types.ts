@@ -3,7 +3,7 @@
  * value, and every text about it is derived from it. It is plain JSON data without secrets.
  */
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
-import type { KeptReplicas, ManualChange, ObjectReference } from "../state/manualEdits/types.ts";
+import type { ManualChange, ObjectReference, RunningReplicas } from "../state/manualEdits/types.ts";
 import type { RecordedHeldChange } from "../state/read.ts";
 import type { PodSetChange } from "../state/restartPlan.ts";
 
@@ -80,7 +80,7 @@ export interface PlatformPlan extends Removals {
   readonly manualChanges: readonly ManualChange[];
   /** The objects that the state contains and the cluster lacks. The deploy library refreshes in order to recreate them. */
   readonly missingObjects: readonly ObjectReference[];
-  readonly keptReplicas?: KeptReplicas;
+  readonly runningReplicas?: RunningReplicas;
   readonly held?: HeldChange;
   /** The change that the last deployment held. Its losses were confirmed then, and need no second confirmation. */
   readonly lastHeld?: RecordedHeldChange;

@@ -4,6 +4,7 @@
  */
 import type { Settings } from "../../components/settings.ts";
 import { isAutoscaler } from "../../components/shared/api/fieldManager.ts";
+import { workloadTimeouts } from "../../components/shared/availability.ts";
 import {
   type ComponentSpec,
   filterByKind,
@@ -14,7 +15,7 @@ import { getAtPath } from "../../components/shared/settings/path.ts";
 import { componentSpecsForSettings, ignoreObjectGenerationError } from "../contents.ts";
 import { previousSettings } from "./foreignObjects.ts";
 import { indexObjects, type LiveKubernetesObject } from "./manualEdits/objects.ts";
-import type { KeptReplicas } from "./manualEdits/types.ts";
+import type { RunningReplicas } from "./manualEdits/types.ts";
 import type { PreviousUpdate } from "./read.ts";
 
 export const REPLICAS_PATH = "spec.replicas";
@@ -37,7 +38,7 @@ const hasAutoscaler = (deployment: LiveKubernetesObject | undefined): boolean =>
   deployment?.metadata?.managedFields?.some(isAutoscaler) === true;
 
 export interface DeploymentScaling {
-  readonly keptReplicas: KeptReplicas;
+  readonly runningReplicas: RunningReplicas;
   /**
    * Whether the stack file changes to a number that a refresh has stored, but that no longer runs. The provider would see
    * no difference, so the deployment must send every object.
@@ -57,9 +58,9 @@ export function planDeploymentScaling(
 ): DeploymentScaling {
   const deployments = indexObjects(live.filter(({ kind }) => kind === "Deployment"));
   const applied = deployments.size === 0 ? undefined : previousSettings(previous, settings);
-  const keptReplicas: Record<string, number> = {};
+  const runningReplicas: Record<string, RunningReplicas[string]> = {};
   let hasStaleReplicas = false;
-  if (applied === undefined) return { keptReplicas, hasStaleReplicas };
+  if (applied === undefined) return { runningReplicas, hasStaleReplicas };
   const [before, after] = [listDeclaredReplicas(applied), listDeclaredReplicas(settings)];
   const storedByKey = indexObjects(stored);
   for (const [key, deployment] of deployments) {
@@ -69,14 +70,19 @@ export function planDeploymentScaling(
     const isAutoscaled = running >= declared && hasAutoscaler(deployment);
     // The state still has the autoscaler's number, which would cause a needless update.
     const wasScaledBack = running === declared && hasAutoscaler(seen);
-    if (declared !== before.get(name)) hasStaleReplicas ||= running !== declared && readReplicas(seen) === declared;
-    else if (isAutoscaled || wasScaledBack) keptReplicas[name] = running;
+    const hasNewNumber = declared !== before.get(name);
+    hasStaleReplicas ||= hasNewNumber && running !== declared && readReplicas(seen) === declared;
+    runningReplicas[name] = { count: running, isKept: !hasNewNumber && (isAutoscaled || wasScaledBack) };
   }
-  return { keptReplicas, hasStaleReplicas };
+  return { runningReplicas, hasStaleReplicas };
 }
 
 /** The provider sends the running value of an ignored field, or leaves the field out if only other managers own it. */
-export const ignoreKeptReplicas = (specs: readonly ComponentSpec[], keptReplicas: KeptReplicas): ComponentSpec[] =>
-  mapKubernetesObjects(specs, (object) =>
-    object.kind === "Deployment" && object.name in keptReplicas ? withIgnoredChanges(object, [REPLICAS_PATH]) : object,
-  );
+export const ignoreKeptReplicas = (specs: readonly ComponentSpec[], replicas: RunningReplicas): ComponentSpec[] =>
+  mapKubernetesObjects(specs, (object) => {
+    const running = replicas[object.name];
+    if (object.kind !== "Deployment" || !running?.isKept) return object;
+    // A rolling restart replaces all the running pods, so it needs more time than the declared number would get.
+    const options = { customTimeouts: workloadTimeouts(running.count), ...object.options };
+    return withIgnoredChanges({ ...object, options }, [REPLICAS_PATH]);
+  });

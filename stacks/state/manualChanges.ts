@@ -64,7 +64,7 @@ const NO_MANUAL_CHANGES: ManualChanges = {
   missingObjects: [],
   missingObjectWarnings: [],
   hasExtraNodes: false,
-  keptReplicas: {},
+  runningReplicas: {},
   hasStaleReplicas: false,
 };
 
@@ -87,7 +87,9 @@ export async function findManualChanges(
     const unlisted = await findUnlistedObjects(desired, labelled, stored);
     [live, missing] = [[...labelled, ...unlisted.unlabelled], unlisted.missing];
   } catch (error) {
-    return { ...NO_MANUAL_CHANGES, warnings: [lookupFailedWarning(getErrorMessage(error))] };
+    // An update would fail with a conflict if it sent the replicas of an autoscaler that the state knows.
+    const storedScaling = planDeploymentScaling(previous, settings, stored, stored);
+    return { ...NO_MANUAL_CHANGES, ...storedScaling, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
   const stopped = listStoppedNodeSets(previous, settings, live);
   const extra = setsWithExtraNodes(previous, settings, live);
@@ -107,7 +109,7 @@ export async function findManualChanges(
       nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : withoutRestart;
     const sizeOutcome = extra.has(name) ? "drained" : stopped.some((set) => set.name === name) ? "started" : outcome;
     for (const conflict of conflicts) {
-      if (kind === "Deployment" && conflict.path === REPLICAS_PATH && name in scaling.keptReplicas) continue;
+      if (kind === "Deployment" && conflict.path === REPLICAS_PATH && scaling.runningReplicas[name]?.isKept) continue;
       const isNodeCount = kind === "StatefulSet" && conflict.path === REPLICAS_PATH;
       const subject = { ...toReference(object.desired), title: formatTitle(object.desired, desired, settings) };
       found.push(describeManualChange(subject, conflict, isNodeCount ? sizeOutcome : outcome));

@@ -14,6 +14,10 @@ describe("a Deployment with an autoscaler", () => {
   const path = () => `/apis/apps/v1/namespaces/${stack.namespace}/deployments/kafka-connect`;
   const scale = (replicas: number, manager = "k3s") =>
     cloud.api.patch(`${path()}/scale?fieldManager=${manager}`, { spec: { replicas } });
+  const readPlan = async () =>
+    planParts(await stack.preview())
+      .flatMap(({ lines }) => lines)
+      .join("\n");
 
   /** Deploys, and returns the number of replicas afterwards. */
   async function deploy(options: DeployOptions = {}): Promise<number | undefined> {
@@ -51,9 +55,7 @@ describe("a Deployment with an autoscaler", () => {
   it("keeps its replicas in an update, whose plan counts the running pods", async () => {
     await scale(3);
     stack.configure({ connect: { heap: "300m" } });
-    const plan = planParts(await stack.preview())
-      .flatMap(({ lines }) => lines)
-      .join("\n");
+    const plan = await readPlan();
     assert.equal(await deploy(), 3);
     assert.match(plan, /^Deployment kafka-connect: 3 pods restart [^;\n]+$/m);
     assert.doesNotMatch(plan, /spec\.replicas/);
@@ -64,6 +66,13 @@ describe("a Deployment with an autoscaler", () => {
     await scale(4);
     assert.equal(await deploy({ refresh: true }), 4);
     assert.deepEqual((await stack.preview()).steps, []);
+  });
+
+  it("has the pods that a new number would stop in the plan", async () => {
+    await scale(6);
+    stack.configure({ connect: { replicas: 3 } });
+    assert.match(await readPlan(), /^Deployment kafka-connect: .*3 pods are removed \(6 → 3\)$/m);
+    await scale(4);
   });
 
   it("gets a new number from the stack file, also after the file has adopted the autoscaler's number", async () => {

@@ -7,8 +7,8 @@ export interface ObjectReference {
   readonly namespace?: string;
 }
 
-/** The running numbers of replicas that an update keeps, by the name of the Deployment. */
-export type KeptReplicas = Readonly<Record<string, number>>;
+/** The replicas that each Deployment has now, by its name. An update leaves them alone if `isKept` is true. */
+export type RunningReplicas = Readonly<Record<string, { readonly count: number; readonly isKept: boolean }>>;
 
 /** A field that somebody changed outside the stack file, and that an update of its object undoes. */
 export interface ManualChange extends ObjectReference {
