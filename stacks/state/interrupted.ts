@@ -157,7 +157,11 @@ export function resumedMetadata<M extends Metadata>(kind: string, metadata: M, r
   if (resumed === 0 || NEVER_FORCED_KINDS.includes(kind)) return metadata;
   // The old Job may still be running, and a Job is immutable, so it gets a new name.
   if (kind === "Job") return { ...metadata, name: `${metadata.name}-${resumed}` };
-  return { ...metadata, annotations: { ...metadata.annotations, "kafka-platform/resumed": String(resumed) } };
+  // If the provider waits for a condition, it may store the annotations of an earlier watch event. `ignoreRewrittenFields`
+  // hides that difference, but the provider can ignore a key with a slash only if the key also has a dot.
+  const { annotations = {} } = metadata;
+  const key = "pulumi.com/waitFor" in annotations ? "kafka-platform/resumed.count" : "kafka-platform/resumed";
+  return { ...metadata, annotations: { ...annotations, [key]: String(resumed) } };
 }
 
 /**

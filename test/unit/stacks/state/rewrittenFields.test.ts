@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
+import { WAIT_FOR_READY } from "../../../../components/certificates/clusterCas.ts";
 import { deferred } from "../../../../components/shared/deferred.ts";
 import type { ComponentSpec } from "../../../../components/shared/objects.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { resumedMetadata } from "../../../../stacks/state/interrupted.ts";
 import { ignoreRewrittenFields, selectUnchangedObjects } from "../../../../stacks/state/rewrittenFields.ts";
 import { settings } from "../../../support/settings/deployments.ts";
 
@@ -79,6 +81,17 @@ describe("the fields that the cluster has rewritten", () => {
 
   it("do not include a value that only the deployment knows", () => {
     assert.deepEqual(ignoredPaths(specOf(deferred("image")), rewritten), ["spec.replicas"]);
+  });
+
+  it("include the stale annotation of a resumed Certificate, under a key that the provider can ignore", () => {
+    const body = { apiVersion: "cert-manager.io/v1", kind: "Certificate", spec: {} };
+    const certificate = { kind: "CustomResource", id: "a", name: "a", labels: {}, body, ...WAIT_FOR_READY };
+    const metadata = { name: "a", namespace: STACK.namespace.name, ...WAIT_FOR_READY };
+    const stored = { ...body, metadata, __inputs: { metadata: resumedMetadata("Certificate", metadata, 1) } };
+    const specs = [{ id: "a", type: "a", objects: [certificate] }] as unknown as ComponentSpec[];
+    const [spec] = ignoreRewrittenFields(STACK, specs, [stored], 1);
+    const ignoreChanges = ['metadata.annotations["kafka-platform/resumed.count"]'];
+    assert.deepEqual(spec?.objects, [{ ...certificate, options: { ignoreChanges } }]);
   });
 
   it("do not exist in a cluster that only adds defaults", () => {
