@@ -311,6 +311,7 @@ endurance/dayOne:
 endurance/demanding:
   class: release
   folders: [components/repair, components/shared/runtime/lease.ts, test/support/demanding]
+  last: {passed: 9, seconds: 2158, date: 2027-01-04, commit: 56bd8a4f}
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]
