@@ -151,7 +151,7 @@ function subjectsAfterRole(
   if (kind !== "RoleBinding" && kind !== "ClusterRoleBinding") return {};
   const role = after
     .map((id) => resources.get(id))
-    .find((resource) => resource instanceof k8s.rbac.v1.Role || resource instanceof k8s.rbac.v1.ClusterRole);
+    .find((resource) => k8s.rbac.v1.Role.isInstance(resource) || k8s.rbac.v1.ClusterRole.isInstance(resource));
   const { subjects } = body as { subjects?: readonly { kind: string }[] };
   if (role === undefined || subjects === undefined) return {};
   return { subjects: subjects.map((subject) => ({ ...subject, kind: role.id.apply(() => subject.kind) })) };
@@ -172,7 +172,7 @@ function readIssuedValue(
 ): pulumi.Output<string> {
   // Derive the Secret's id from the id of the object that fills it, so that Pulumi reads the Secret only after that
   // object exists. Until then the id is unknown, and a preview skips the read.
-  const id = issuer instanceof pulumi.CustomResource ? issuer.id : "";
+  const id = pulumi.CustomResource.isInstance(issuer) ? issuer.id : "";
   const secretId = pulumi.all([id, namespace]).apply(([, namespaceName]) => `${namespaceName}/${secret}`);
   // Mark the Secret's metadata as secret too, because `kubectl apply` copies the Secret's data into an annotation.
   const hidden = isSecret ? { additionalSecretOutputs: ["metadata"] } : {};

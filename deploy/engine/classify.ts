@@ -1,14 +1,13 @@
 /** Converts an engine failure to a typed error that callers can handle. */
 
 import { basename, dirname } from "node:path";
-import { ConcurrentUpdateError, StackNotFoundError as NoStack } from "@pulumi/pulumi/automation/index.js";
 import { problemSentence, SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { readYamlFile } from "../../stacks/settings/files/yamlFile.ts";
 import type { ContainerLog } from "../cluster/logs/containerLog.ts";
-import { extractEngineStderr, stripErrorLabel } from "../errorText.ts";
+import { extractEngineStderr, isAutomationError, stripErrorLabel } from "../errorText.ts";
 import type { EngineEventSummary } from "./collect.ts";
 import {
   CancelledError,
@@ -125,11 +124,11 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
     const earlier = failedResources(context).filter(({ urn }) => context.failedBeforeStop?.includes(urn));
     return new ResourceFailedError(stack, [...earlier, ...refused], context.stuckPods?.map(clean), context.target);
   }
-  if (cause instanceof ConcurrentUpdateError) {
+  if (isAutomationError(cause, "ConcurrentUpdateError")) {
     const holders = stderr.split("\n").filter((line) => /created by|file:\/\/|s3:\/\//.test(line));
     return new StackLockedError(stack, [...new Set(holders.map((line) => line.trim()))], context.target);
   }
-  if (cause instanceof NoStack)
+  if (isAutomationError(cause, "StackNotFoundError"))
     return new StackNotFoundError(stack, context.backend, context.target, context.stackFiles);
   if (MISSING_ENGINE_PATTERNS.some((pattern) => pattern.test(stderr) || pattern.test(errors))) {
     return new EngineMissingError(

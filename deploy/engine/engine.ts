@@ -5,15 +5,14 @@ import { basename, delimiter, dirname, join, resolve } from "node:path";
 import {
   LocalWorkspace,
   type LocalWorkspaceOptions,
-  StackNotFoundError as NoStack,
   PulumiCommand,
   type Stack,
-  StackAlreadyExistsError,
 } from "@pulumi/pulumi/automation/index.js";
 import { parse, stringify } from "yaml";
 import { EXECUTABLE_SUFFIX } from "../../local/host.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { engineEnvironment } from "../engineEnvironment.ts";
+import { isAutomationError } from "../errorText.ts";
 import { SettingsNotFoundError } from "./errors.ts";
 
 export interface EngineOptions {
@@ -105,7 +104,7 @@ async function createStackInTempProject(
     await LocalWorkspace.createStack({ stackName: stack, workDir: scratch }, options);
     return true;
   } catch (error) {
-    if (!(error instanceof StackAlreadyExistsError)) throw error;
+    if (!isAutomationError(error, "StackAlreadyExistsError")) throw error;
     return false;
   } finally {
     rmSync(scratch, { recursive: true, force: true });
@@ -130,7 +129,7 @@ export async function openPulumiStack(name: string, options: EngineOptions): Pro
   try {
     return { stack: await LocalWorkspace.selectStack(args, workspace), isNew: false };
   } catch (error) {
-    if (!(error instanceof NoStack) || options.create !== true) throw error;
+    if (!isAutomationError(error, "StackNotFoundError") || options.create !== true) throw error;
   }
   if (options.configFile === undefined) {
     return { stack: await LocalWorkspace.createStack(args, workspace), isNew: true };
