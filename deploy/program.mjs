@@ -1,7 +1,7 @@
 /** The entry point that `pulumi` runs. It loads index.ts. */
 import { isAloneInRunner, quietRunnerSdk } from "./engine/pulumiRunner.mjs";
 import { load, loadLinked } from "./load.mjs";
-import { exposeDefaultExportToPulumi } from "./requiredEntry.mjs";
+import { exposeDefaultExportToPulumi, requireCall } from "./requiredEntry.mjs";
 
 if (Number.parseInt(process.versions.node, 10) < 20) {
   throw new Error(`Node ${process.versions.node} is too old: put Node 20.19 or later before it in PATH`);
@@ -19,4 +19,4 @@ exposeDefaultExportToPulumi();
 const isAlone = isAloneInRunner();
 if (isAlone) quietRunnerSdk();
 
-export default async () => (await (isAlone ? loadLinked : load)("index")).default();
+export default requireCall(async () => (await (isAlone ? loadLinked : load)("index")).default());

@@ -655,6 +655,9 @@ engine/dryRun:
   class: rotation
   folders: [components, stacks/presets]
   last: {passed: 11, seconds: 14, date: 2027-01-01, commit: "4e70aa57"}
+engine/entryFile:
+  class: rotation
+  folders: [deploy/requiredEntry.mjs, deploy/program.mjs]
 engine/fullVolume:
   class: rotation
   folders: [components/brokers/start]

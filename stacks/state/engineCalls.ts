@@ -15,6 +15,7 @@
  * | file | use |
  * |---|---|
  * | deploy/engine/pulumiRunner.mjs | stops the SDK from sending debug messages |
+ * | deploy/requiredEntry.mjs | makes the runner call the default export, and reads `__childResources` if it has not |
  * | deploy/engine/programServer.ts, programRun.ts | serve the program with the SDK's gRPC service and `LanguageServer` |
  * | deploy/engine/programProcess.ts, esc.ts | call `PulumiCommand.run` with arguments that the Automation API lacks |
  * | provider/organization.ts | calls `_setOrganization` if the engine passes no organization to the plugin |
@@ -170,9 +171,17 @@ export function keepProgramAliveUntil(work: Promise<unknown>): void {
   done(work);
 }
 
+/** @throws RunError if the SDK no longer has the field, because a check that depends on it would otherwise be skipped */
+function readPrivateField(object: object, field: string): unknown {
+  if (field in object) return (object as Readonly<Record<string, unknown>>)[field];
+  throw new pulumi.RunError(
+    `The installed @pulumi/pulumi lacks the field ${field}: expected a release that has it, such as ${TESTED_PULUMI_VERSION}. Install that release, or upgrade kafka-platform.`,
+  );
+}
+
 export const isProtectedResource = (resource: pulumi.Resource): boolean =>
-  (resource as { readonly __protect?: boolean }).__protect === true;
+  readPrivateField(resource, "__protect") === true;
 
 /** Whether an Output has a value. The outputs of a resource that the engine skipped never become known. */
 export const isOutputKnown = (output: pulumi.Output<unknown>): Promise<boolean> =>
-  (output as unknown as { readonly isKnown: Promise<boolean> }).isKnown;
+  readPrivateField(output, "isKnown") as Promise<boolean>;

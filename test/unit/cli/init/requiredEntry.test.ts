@@ -1,7 +1,7 @@
 /** Pulumi's runner must call a project's program regardless of the contents of its package.json. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../../../../deploy/entryFile.mjs";
@@ -14,6 +14,7 @@ describe("the entry file that init writes", () => {
     // The package has the real loader, and a program that only prints a line.
     const installed = join(folder, "node_modules", "kafka-platform");
     mkdirSync(installed, { recursive: true });
+    symlinkSync(join(PROJECT_ROOT, "node_modules", "@pulumi"), join(folder, "node_modules", "@pulumi"), "junction");
     for (const file of ["package.json", ...globSync("deploy/**/*.mjs", { cwd: PROJECT_ROOT })])
       cpSync(join(PROJECT_ROOT, file), join(installed, file));
     mkdirSync(join(installed, "linked", "program"), { recursive: true });
@@ -41,11 +42,12 @@ describe("the entry file that init writes", () => {
         require(${JSON.stringify(join(sdk, "cmd", "run", "run.js"))})
           .run({ _: [process.argv.pop()] }, nothing, nothing, nothing))
         .then(() => console.log("the runner finished", log.debug === debug ? "unpatched" : "patched"));`;
-    const { stdout, stderr } = spawnSync(process.execPath, [...nodeArgs, "--eval", script, file], {
+    const { status, stdout, stderr } = spawnSync(process.execPath, [...nodeArgs, "--eval", script, file], {
       cwd: folder,
       encoding: "utf8",
     });
     assert.match(stdout, /the runner finished/, stderr);
+    assert.equal(status, 0, stderr);
     return stdout;
   }
   const countRuns = (...args: Parameters<typeof runEntry>) => runEntry(...args).split("the program ran").length - 1;

@@ -3,7 +3,12 @@ import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import * as grpc from "@grpc/grpc-js";
 import * as pulumi from "@pulumi/pulumi";
-import { assertSupportedPulumi, MIN_PULUMI_VERSION } from "../../../../stacks/state/engineCalls.ts";
+import {
+  assertSupportedPulumi,
+  isOutputKnown,
+  isProtectedResource,
+  MIN_PULUMI_VERSION,
+} from "../../../../stacks/state/engineCalls.ts";
 
 type Answer = (call: unknown, done: (error: Partial<grpc.ServiceError> | null, answer?: unknown) => void) => void;
 
@@ -58,5 +63,13 @@ describe("the Pulumi version check", () => {
       assert.ok(pulumi.RunError.isInstance(error));
       assert.match(error.message, new RegExp(`expected ${MIN_PULUMI_VERSION} or later`));
     }
+  });
+});
+
+describe("a private field of Pulumi's SDK", () => {
+  it("causes an error instead of a wrong answer if the SDK no longer has it", async () => {
+    assert.equal(await isOutputKnown(pulumi.output(1)), true);
+    assert.throws(() => isOutputKnown({} as pulumi.Output<unknown>), /lacks the field isKnown/);
+    assert.throws(() => isProtectedResource(Object.create(null) as pulumi.Resource), /lacks the field __protect/);
   });
 });
