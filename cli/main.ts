@@ -4,6 +4,7 @@ import { colorsFor } from "../deploy/colors.ts";
 import { stripErrorLabel } from "../deploy/errorText.ts";
 import { UsageError } from "../deploy/usageError.ts";
 import { commandLine } from "../kafka/values/commandLine.ts";
+import { locateManualPages } from "../kafka/values/manualPaths.ts";
 import type { FailureBehavior } from "./parser/behavior.ts";
 import { bindInput } from "./parser/bind.ts";
 import { isGroup } from "./parser/definition.ts";
@@ -55,7 +56,7 @@ async function reportFailure(error: unknown, scanned: ScannedCommandLine, onFail
     return error.exitCode === 0 ? EXIT_CODES.done : EXIT_CODES.usage;
   if (error instanceof CommanderError || error instanceof UsageError) {
     const help = commandLine([...scanned.path, "--help"].join(" "));
-    const message = stripErrorLabel(error.message);
+    const message = locateManualPages(stripErrorLabel(error.message));
     process.stderr.write(`${colorsFor(process.stderr).danger("error:")} ${message}\nSee \`${help}\`.\n`);
     return EXIT_CODES.usage;
   }

@@ -15,7 +15,7 @@ import { SettingsError, type SettingsProblem } from "../../stacks/settings/load.
 import { isSettingPath, settingKeysAt } from "../../stacks/settings/schemaKeys.ts";
 import { LATEST_POD_DEFAULTS, podDefaultsOverride } from "../../stacks/state/automaticSettings.ts";
 import type { ExitCodeBehavior } from "../parser/behavior.ts";
-import { type OutputFlags, printResult, printStderr } from "./output.ts";
+import { type OutputFlags, printResult, printResultVerbatim, printStderr } from "./output.ts";
 import { exitCodeForProblems, formatProblemsFor } from "./problems.ts";
 import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
@@ -48,7 +48,7 @@ export function runExplain(input: ConfigInput & { readonly setting?: string }): 
   if (loaded === undefined) return;
   const explanations = explainSettings(loaded, input.setting ?? "");
   if (explanations.length === 0) printStderr(describeMissingSetting(input.setting ?? ""));
-  printResult(explanations, formatExplainedSettings(explanations), input);
+  printResultVerbatim(explanations, formatExplainedSettings(explanations), input);
 }
 
 function describeMissingSetting(setting: string): string {

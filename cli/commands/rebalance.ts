@@ -11,7 +11,7 @@ import {
 import { pinContext } from "../../deploy/cluster/pinContext.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { type ConfirmationFlags, requireConfirmation } from "./confirm.ts";
-import { type OutputFlags, printStderr, printStdout } from "./output.ts";
+import { type OutputFlags, printJson, printStderr, printStdout } from "./output.ts";
 import { resolveStackCluster, type StackInput } from "./target/cluster.ts";
 
 interface RebalanceInput extends StackInput, OutputFlags, ConfirmationFlags {
@@ -33,7 +33,7 @@ export async function runRebalance(input: RebalanceInput): Promise<void> {
   const confirm = () =>
     requireConfirmation(`Move these replicas of stack "${stack}" in context ${target.context}?`, input);
   const report = await runBalanceFlow(target, input, confirm);
-  if (json) printStdout(JSON.stringify(report, null, 2));
+  if (json) printJson(report);
   process.exitCode = CODES_BY_OUTCOME[report.outcome];
 }
 

@@ -17,7 +17,7 @@ import { createTeamFileReader } from "../../stacks/settings/teams/files.ts";
 import { buildTeamRules, resolveIgnoringTeamErrors } from "../../stacks/settings/teams/rules.ts";
 import type { ExitCodeBehavior } from "../parser/behavior.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
-import { type OutputFlags, printResult, printStdout } from "./output.ts";
+import { type OutputFlags, printJson, printResult } from "./output.ts";
 import { formatProblemsFor } from "./problems.ts";
 import { loadSettingsFromFlags } from "./settingsFlags.ts";
 import { extractTeamRequestTexts, type TeamRequestText } from "./teamTexts.ts";
@@ -45,7 +45,7 @@ export function runTeamCheck(input: TeamCheckInput): void {
 }
 
 export function runTeamRules({ stack, team }: { readonly stack: string; readonly team: string }): void {
-  printStdout(JSON.stringify(buildTeamRules(loadSettingsLeniently(stack), team), undefined, 2));
+  printJson(buildTeamRules(loadSettingsLeniently(stack), team));
 }
 
 /** A mistake in one team's file must not stop the checks of all teams. */

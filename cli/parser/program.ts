@@ -2,6 +2,7 @@
 import { Argument, Command, Help } from "commander";
 import { colorsFor } from "../../deploy/colors.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
+import { locateManualPages } from "../../kafka/values/manualPaths.ts";
 import { ROOT, SECTIONS } from "../definitions/index.ts";
 import { type CommandDefinition, type CommandGroup, type CommandNode, isGroup, isVisible } from "./definition.ts";
 import { optionsOf } from "./scan.ts";
@@ -51,7 +52,7 @@ function configureCommand(command: Command, definition: CommandDefinition, run: 
   command.configureHelp({ ...command.configureHelp(), visibleArguments: () => [...argumentsOf(definition)] });
   command.addHelpText(
     "after",
-    () => `\n${formatExamples(definition.examples)}\n\nDocumentation: docs/${definition.page}`,
+    () => `\n${formatExamples(definition.examples)}\n\nDocumentation: ${locateManualPages(`docs/${definition.page}`)}`,
   );
   command.action(() => run(definition, command.args, command.opts()));
 }

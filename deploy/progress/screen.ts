@@ -1,4 +1,5 @@
 /** Writes permanent lines, and on a terminal also a live area below them that is redrawn in place. */
+import { locateManualPages } from "../../kafka/values/manualPaths.ts";
 import { wrapProse } from "./wrapLines.ts";
 
 export type ProgressStream = Pick<NodeJS.WriteStream, "isTTY" | "columns" | "write"> & { readonly rows?: number };
@@ -22,7 +23,7 @@ export function createScreen(stream: ProgressStream, env: NodeJS.ProcessEnv = pr
   return {
     isTerminal,
     print: (text) => {
-      stream.write(`${shown === "" ? "" : ERASE_DOWN}${wrapProse(text, stream)}\n`);
+      stream.write(`${shown === "" ? "" : ERASE_DOWN}${wrapProse(locateManualPages(text), stream)}\n`);
       shown = "";
     },
     show: (lines) => {

@@ -1,6 +1,7 @@
 /** Ends the program with the problems for which it refuses a platform. */
 import * as pulumi from "@pulumi/pulumi";
 import type { SettingsError } from "../../components/shared/settings/problem.ts";
+import { locateManualPages } from "../../kafka/values/manualPaths.ts";
 import { writePlanReport } from "./handover.ts";
 
 /**
@@ -9,6 +10,6 @@ import { writePlanReport } from "./handover.ts";
  */
 export function refusePlatform(error: SettingsError, platform?: string): pulumi.RunError {
   writePlanReport(platform, { refusals: error.problems.filter(({ severity }) => severity === "error") });
-  const { message } = error;
+  const message = locateManualPages(error.message);
   return new pulumi.RunError(platform === undefined ? message : `Platform "${platform}" is refused:\n${message}`);
 }

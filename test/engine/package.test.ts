@@ -5,7 +5,10 @@ import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from "node:
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { GENERATED_FOLDER } from "../../compat/modules.ts";
+import { openPulumiStack } from "../../deploy/engine/engine.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
+import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
+import { TESTED_PULUMI_VERSION } from "../../stacks/state/engineCalls.ts";
 import { INLINED_LIBRARIES } from "../../tools/release/inline.ts";
 import { ARCHIVE, EMBEDDED, ROOT, usePackage } from "../support/processes/installedPackage.ts";
 import { listLoadedFiles, packagesOf } from "../support/processes/loadedFiles.ts";
@@ -107,6 +110,43 @@ describe("the package", function () {
     const linked = globSync(join(installed, "linked", "**", "*.mjs")).filter((file) => !file.includes("programServer"));
     const code = `for (const file of ${JSON.stringify(linked)}) await import(file); process.exit();`;
     assert.ok(listLoadedFiles(["--input-type=module", "--eval", code], folder).length > linked.length);
+  });
+
+  it("contains the manual, and prints the installed path of a page in its help and in its errors", async () => {
+    const cwd = folderOf("components");
+    const command = (...args: string[]) =>
+      run(process.execPath, [join("node_modules", "kafka-platform", "deploy", "command.mjs"), ...args], { cwd }).catch(
+        (error: unknown) => error as { stdout: string; stderr: string },
+      );
+    for (const args of [
+      ["restart", "--help"],
+      ["check", "--preset", "none", "--set", "backup.enabled=true"],
+    ]) {
+      const { stdout, stderr } = await command(...args);
+      const [page = ""] = /[\w/.-]*docs\/[\w/-]+\.md/.exec(stdout + stderr) ?? [];
+      assert.match(page, /^node_modules\/kafka-platform\/docs\//, stdout + stderr);
+      assert.ok(existsSync(join(cwd, page)), page);
+    }
+  });
+
+  it("previews a platform with TLS in a program that has the newest tested Pulumi SDK", async () => {
+    const workDir = folderOf("newest");
+    await install("newest", ARCHIVE, `@pulumi/pulumi@${TESTED_PULUMI_VERSION}`, "@pulumi/kubernetes");
+    const settings = { preset: "none", namespace: { name: "test-newest-sdk" }, security: { mode: "scram-tls" } };
+    writeFileSync(
+      join(workDir, "index.mjs"),
+      `import { KafkaPlatform } from "kafka-platform";\nnew KafkaPlatform("a", ${JSON.stringify(settings)});\n`,
+    );
+    const runtime = "runtime: { name: nodejs, options: { typescript: false } }";
+    writeFileSync(join(workDir, "Pulumi.yaml"), `name: newest\n${runtime}\nmain: index.mjs\n`);
+    const env = {
+      ...(await ensurePulumiEngine()).env,
+      KUBECONFIG: (await ensureEmbeddedCluster()).kubeconfig,
+      PULUMI_BACKEND_URL: `file://${workDir}`,
+      PULUMI_CONFIG_PASSPHRASE: "test",
+    };
+    const { stack } = await openPulumiStack("dev", { workDir, env, create: true });
+    assert.match((await stack.preview()).stdout, /cert-manager\.io\/v1:Certificate .* create/);
   });
 
   it("provides types with which the example programs compile", async () => {

@@ -12,7 +12,7 @@ import { NOW_ENV, WHILE_PAUSED_ENV } from "../../../stacks/maintenance/switches.
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { EXIT_CODES } from "../../parser/exitCodes.ts";
 import { formatReleasePreview, previewRelease, releasePreviewToJson } from "../../release/preview.ts";
-import { printResult, printStderr } from "../output.ts";
+import { printResult, printResultVerbatim, printStderr } from "../output.ts";
 import { parseSetOverrides } from "../settingsFlags.ts";
 import { resolveEngineTarget } from "../target/engine.ts";
 import { formatPlanFor, type OperationInput, prepareOperation } from "./operation.ts";
@@ -68,7 +68,7 @@ async function runReleasePreview(release: string, input: PreviewInput): Promise<
     throw project.signal.aborted || wasInterrupted() ? new CancelledError(stack) : error;
   });
   process.stderr.write(result.stderr);
-  printResult(
+  printResultVerbatim(
     json && releasePreviewToJson(stack, result),
     formatReleasePreview(result, markdown ? {} : process.stdout),
     input,
@@ -81,7 +81,7 @@ async function printPreview(input: PreviewInput, options: operations.DeployOptio
   if (input.markdown) {
     const result = await review(stack, options);
     const markdown = reviewMarkdown(result);
-    printResult({ ...result, markdown }, markdown.trimEnd(), input);
+    printResultVerbatim({ ...result, markdown }, markdown.trimEnd(), input);
     if (result.outcome === "refused") process.exitCode = EXIT_CODES.refused;
     return;
   }

@@ -7,7 +7,7 @@ import { findLockHoldersToCancel } from "../../../deploy/engine/killed/stackLock
 import * as operations from "../../../deploy/engine/operations.ts";
 import { formatStackOutputs } from "../../../deploy/plan/progress.ts";
 import { requireConfirmation } from "../confirm.ts";
-import { printResult, printStderr } from "../output.ts";
+import { printResult, printResultVerbatim, printStderr } from "../output.ts";
 import { printMessageEvent } from "./messages.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
 
@@ -22,7 +22,7 @@ export async function runRefresh(input: OperationInput & Pick<ClusterGuardOption
 
 export async function runOutputs(input: OperationInput): Promise<void> {
   const outputs = await operations.outputs(input.stack, (await prepareOperation(input)).options);
-  printResult(outputs, formatStackOutputs(outputs), input);
+  printResultVerbatim(outputs, formatStackOutputs(outputs), input);
 }
 
 /** @throws StackLockedError if another operation took the lock while the question was open */

@@ -13,7 +13,7 @@ import type { ExitCodeBehavior } from "../../parser/behavior.ts";
 import { EXIT_CODES } from "../../parser/exitCodes.ts";
 import { formatClusterFlags } from "../../parser/formatClusterFlags.ts";
 import { describeFailure } from "../failure.ts";
-import { printStderr, printStdout } from "../output.ts";
+import { printJson, printStderr, printStdout } from "../output.ts";
 import type { PlatformFlags } from "../target/cluster.ts";
 
 /** Runs an agent command in a Job, with further arguments. `heard` receives the growing log. */
@@ -82,7 +82,7 @@ export async function runAndPrintJob(
  */
 export async function runJobCommand({ json }: JobOutputOptions, work: () => Promise<JobOutcome>): Promise<void> {
   const printDocument = (document: JobResultDocument): void => {
-    if (json) printStdout(JSON.stringify(document, null, 2));
+    if (json) printJson(document);
   };
   const { document, exitCode } = await work().catch(async (error: unknown) => {
     printDocument({ outcome: "failed", message: await describeFailure(error), lines: [] });

@@ -8,7 +8,7 @@ import { EXIT_CODES } from "../../parser/exitCodes.ts";
 import { formatClusterFlags } from "../../parser/formatClusterFlags.ts";
 import { requireConfirmation } from "../confirm.ts";
 import { reportCommandFailure } from "../failure.ts";
-import { type OutputFlags, printStderr, printStdout } from "../output.ts";
+import { type OutputFlags, printJson, printStderr, printStdout } from "../output.ts";
 import { resolveStackCluster } from "../target/cluster.ts";
 import { resolveEngineTarget } from "../target/engine.ts";
 import { restartConnector } from "./connector.ts";
@@ -38,7 +38,7 @@ export async function runRestart(input: RestartInput): Promise<void> {
     const reason = completeCommands(error.message, input.stack, formatClusterFlags(input));
     return { report: { outcome: "refused", problems: [reason] }, failure: reason };
   });
-  if (input.json) printStdout(JSON.stringify(report, null, 2));
+  if (input.json) printJson(report);
   if (failure === undefined) return;
   printStderr(failure);
   process.exitCode = report.outcome === "refused" ? EXIT_CODES.refused : EXIT_CODES.failed;
