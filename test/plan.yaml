@@ -8,32 +8,34 @@
 
 cluster/underLoad:
   class: always
-  last: {passed: 4, seconds: 323, date: 2027-01-02, commit: ee350b3e}
+  last: {passed: 4, seconds: 467, date: 2027-01-04, commit: 6a7b10f8}
 cluster/demanding:
   class: always
+  last: {passed: 6, seconds: 310, date: 2027-01-04, commit: 6a7b10f8}
 engine/lifecycle:
   class: always
-  last: {passed: 19, seconds: 392, date: 2027-01-02, commit: ee350b3e}
+  last: {passed: 19, seconds: 637, date: 2027-01-04, commit: 6a7b10f8}
 engine/released:
   class: always
-  last: {passed: 3, seconds: 197, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 3, seconds: 151, date: 2027-01-04, commit: 6a7b10f8}
 engine/jars:
   class: always
-  last: {passed: 3, seconds: 10, date: 2027-01-02, commit: ee350b3e}
+  last: {passed: 3, seconds: 22, date: 2027-01-04, commit: 6a7b10f8}
 engine/site:
   class: always
-  last: {passed: 3, seconds: 17, date: 2027-01-02, commit: ee350b3e}
+  last: {passed: 3, seconds: 27, date: 2027-01-04, commit: 6a7b10f8}
 clouds/autoscaler:
   class: rotation
   folders: [stacks/state/autoscaling.ts, stacks/state/rewrittenFields.ts]
+  last: {passed: 6, seconds: 192, date: 2027-01-04, commit: 6a7b10f8}
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]
-  last: {passed: 18, seconds: 22, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 18, seconds: 31, date: 2027-01-04, commit: 6a7b10f8}
 clouds/forbiddenPods:
   class: rotation
   folders: [deploy/engine, deploy/progress]
-  last: {passed: 1, seconds: 13, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 1, seconds: 22, date: 2027-01-04, commit: 6a7b10f8}
 clouds/loadBalancers:
   class: rotation
   folders: [components/externalAccess, deploy/cluster]
@@ -49,7 +51,7 @@ clouds/newCluster:
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
-  last: {passed: 4, seconds: 32, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 4, seconds: 49, date: 2027-01-04, commit: 6a7b10f8}
 clouds/poolBudget:
   class: rotation
   folders: [components/brokers/objects.ts, components/shared/availability.ts]
@@ -64,7 +66,7 @@ clouds/rejectedUpdate:
 clouds/repair:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
-  last: {passed: 2, seconds: 80, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 8, seconds: 147, date: 2027-01-04, commit: 6a7b10f8}
 clouds/routes:
   class: rotation
   folders: [components/externalAccess, components/repair, deploy/cluster, stacks/clusterCheck]
@@ -80,7 +82,7 @@ clouds/wrongCluster:
 clouds/zones:
   class: rotation
   folders: [components/brokers, components/shared]
-  last: {passed: 5, seconds: 22, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 5, seconds: 27, date: 2027-01-04, commit: 6a7b10f8}
 cluster/access:
   class: rotation
   folders: [components/users, components/topics, kafka/access, kafka/client]
@@ -88,7 +90,7 @@ cluster/access:
 cluster/additionsAdmission:
   class: rotation
   folders: [components/additions]
-  last: {passed: 3, seconds: 4, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 3, seconds: 5, date: 2027-01-04, commit: 6a7b10f8}
 cluster/agent:
   class: rotation
   folders: [agent, components/agent, components/topics, components/verify, kafka/client]
@@ -636,7 +638,7 @@ endurance/wholePlatform:
 engine/accounts:
   class: rotation
   folders: [components]
-  last: {passed: 6, seconds: 3, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 6, seconds: 8, date: 2027-01-04, commit: 6a7b10f8}
 engine/alerts:
   class: rotation
   folders: [components/monitoring, test/cases]
@@ -650,11 +652,11 @@ engine/confirmedPlan:
 engine/destroyAndCancel:
   class: rotation
   folders: [cli/commands/engine, deploy/engine]
-  last: {passed: 2, seconds: 61, date: 2027-01-03, commit: 347aed33}
+  last: {passed: 2, seconds: 55, date: 2027-01-04, commit: 6a7b10f8}
 engine/dryRun:
   class: rotation
   folders: [components, stacks/presets]
-  last: {passed: 11, seconds: 14, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 11, seconds: 24, date: 2027-01-04, commit: 6a7b10f8}
 engine/entryFile:
   class: rotation
   folders: [deploy/requiredEntry.mjs, deploy/program.mjs]
@@ -665,7 +667,7 @@ engine/fullVolume:
 engine/inlineProgram:
   class: rotation
   folders: [stacks/embedding, stacks/state]
-  last: {passed: 1, seconds: 18, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 1, seconds: 27, date: 2027-01-04, commit: 6a7b10f8}
 engine/javaFlags:
   class: rotation
   folders: [kafka/java]
@@ -673,7 +675,7 @@ engine/javaFlags:
 engine/killedUpdate:
   class: rotation
   folders: [deploy/engine]
-  last: {passed: 7, seconds: 24, date: 2027-01-02, commit: "166bccd8"}
+  last: {passed: 7, seconds: 54, date: 2027-01-04, commit: 6a7b10f8}
 engine/localCluster:
   class: rotation
   folders: [local/cluster, local/build]
@@ -689,7 +691,7 @@ engine/manualChanges:
 engine/namespaceAdmin:
   class: rotation
   folders: [components/namespace, stacks/clusterCheck]
-  last: {passed: 3, seconds: 12, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 3, seconds: 24, date: 2027-01-04, commit: 6a7b10f8}
 engine/operatorStack:
   class: manual
 engine/othersObjects:
@@ -699,15 +701,15 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, cli/render]
-  last: {passed: 5, seconds: 101, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 7, seconds: 223, date: 2027-01-04, commit: 6a7b10f8}
 engine/podSecurity:
   class: rotation
   folders: [components]
-  last: {passed: 8, seconds: 8, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 8, seconds: 15, date: 2027-01-04, commit: 6a7b10f8}
 engine/shell:
   class: rotation
   folders: [components, .ci]
-  last: {passed: 1, seconds: 1, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 1, seconds: 7, date: 2027-01-04, commit: 6a7b10f8}
 engine/status:
   class: rotation
   folders: [deploy/status]
@@ -719,11 +721,11 @@ engine/volumes:
 engine/watches:
   class: rotation
   folders: [local/cluster]
-  last: {passed: 3, seconds: 3, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 3, seconds: 3, date: 2027-01-04, commit: 6a7b10f8}
 engine/whole:
   class: rotation
   folders: [stacks/state]
-  last: {passed: 2, seconds: 12, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 2, seconds: 25, date: 2027-01-04, commit: 6a7b10f8}
 kind/quickStart:
   class: rotation
   folders: [local, cli/start, cli/init, docs/clients.md, README.md, test/support/kind]
