@@ -313,7 +313,7 @@ endurance/dayOne:
 endurance/demanding:
   class: release
   folders: [components/repair, components/shared/runtime/lease.ts, test/support/demanding]
-  last: {passed: 9, seconds: 2158, date: 2027-01-04, commit: 56bd8a4f}
+  last: {passed: 9, seconds: 2230, date: 2027-01-04, commit: a5e419c6}
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]
@@ -531,7 +531,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 10, seconds: 737, date: 2027-01-03, commit: 347aed33}
+  last: {passed: 10, seconds: 1030, date: 2027-01-04, commit: a5e419c6}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
