@@ -47,7 +47,9 @@ if (installReason !== undefined) {
   const npm = process.env.npm_execpath;
   // The log level hides npm's warnings about packages that need a newer Node, because those packages run on the bundled
   // Node. The bundled Node is a development dependency, which NODE_ENV=production would omit without --include=dev.
-  const args = ["ci", "--include=dev", "--no-audit", "--no-fund", "--loglevel=error"];
+  // Pulumi's packages are peer dependencies, which a user's npm configuration may omit too.
+  const included = ["--include=dev", "--include=peer", "--legacy-peer-deps=false"];
+  const args = ["ci", ...included, "--no-audit", "--no-fund", "--loglevel=error"];
   // Standard output is reserved for the next command, whose output may be parsed as JSON or evaluated by a shell.
   const options = { cwd: root, stdio: ["inherit", 2, "inherit"] };
   const { status } = npm

@@ -43,11 +43,6 @@ export interface EnsureEngineOptions {
   env?: NodeJS.ProcessEnv;
   /** Whether to try downloading the official releases before building anything. Defaults to false. */
   fetch?: boolean;
-  /**
-   * Whether an engine built from source supports cloud state backends and secrets providers, which makes the build
-   * slower. Defaults to false.
-   */
-  clouds?: boolean;
   /** The folder of the stand-in provider. Defaults to the folder in this project. */
   standIns?: string;
   /** A signal that stops the downloads and builds. */
@@ -118,9 +113,8 @@ export async function ensurePulumiEngine(options: EnsureEngineOptions = {}): Pro
   if (options.fetch === true && isDownloadAllowed(env) && !hasStandIns)
     await downloadPulumiEngine(env, () => findInstalledEngine(env), progress, { signal: options.signal });
   const found = findInstalledEngine(env);
-  const recipe = options.clouds === true ? "pulumi-with-clouds" : "pulumi";
   const [pulumi, languageHost, kubernetes] = await finishAll([
-    found.pulumi ?? ensureBuilt(cache, recipe, options, "pulumi"),
+    found.pulumi ?? ensureBuilt(cache, "pulumi", options),
     found.languageHost ?? ensureBuilt(cache, "pulumi-language-nodejs", options),
     found.providers.kubernetes ?? ensureBuilt(cache, "pulumi-resource-kubernetes", options),
   ]);
@@ -146,10 +140,9 @@ async function ensureBuilt(
   cache: string,
   name: GoBuildName & `pulumi${string}`,
   { progress = () => undefined, signal }: EnsureEngineOptions,
-  program: string = name,
 ): Promise<string> {
   const { buildGoBinaries } = await loadEmbeddedModule();
-  return join(await buildGoBinaries(cache, name, progress, signal), program);
+  return join(await buildGoBinaries(cache, name, progress, signal), name);
 }
 
 const RANDOM_PLUGIN = "pulumi-resource-random";

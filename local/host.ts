@@ -40,9 +40,7 @@ export async function readGoVersion(): Promise<string | undefined> {
 export function goVersionProblem(go: string | undefined): string | undefined {
   const remedy = `Install Go ${MIN_GO_VERSION} or later (https://go.dev/dl) and put its bin folder on PATH.`;
   if (go === undefined) return `There is no \`go\` on PATH. ${remedy}`;
-  const [major = 0, minor = 0] = go.split(".").map(Number);
-  const [oldestMajor = 0, oldestMinor = 0] = MIN_GO_VERSION.split(".").map(Number);
-  if (major > oldestMajor || (major === oldestMajor && minor >= oldestMinor)) return undefined;
+  if (go.localeCompare(MIN_GO_VERSION, "en", { numeric: true }) >= 0) return undefined;
   return `The \`go\` on PATH is ${go}. ${remedy}`;
 }
 

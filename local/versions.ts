@@ -17,11 +17,10 @@ export const EMBEDDED_VERSIONS = {
   versitygw: "1.8.0",
   prometheusOperator: "0.93.0",
   prometheus: "0.313.1",
-  /**
-   * The version of the CLI. It is the newest Go module that contains the complete CLI, and it must match
-   * `@pulumi/pulumi` in package.json.
-   */
-  pulumi: "3.230.0",
+  /** The version of the CLI. It must match `.pulumi.version`, and `@pulumi/pulumi` in package-lock.json. */
+  pulumi: "3.280.0",
+  /** The oldest supported CLI, which only the tests use. */
+  oldestPulumi: "3.217.0",
   /** The npm package that downloads the released CLI. */
   pulumiPackage: "3.265.0",
   /** The newest Go module that still contains the Node.js language host. */
@@ -67,8 +66,8 @@ export const K3S_IMAGE = "rancher/k3s:v1.34.3-k3s1";
 /** The Kubernetes release line for minikube. Each version of minikube knows other patch releases. */
 export const MINIKUBE_KUBERNETES_LINE = "1.34";
 
-/** The oldest Go version that can build the tools. */
-export const MIN_GO_VERSION = "1.25";
+/** The oldest Go version that can build the tools. Pulumi's CLI requires the newest one. */
+export const MIN_GO_VERSION = "1.26.6";
 
 /**
  * Returns the version of an installed `@pulumi/<name>` SDK, which is also the version of the provider plugin that it

@@ -26,7 +26,7 @@ import { componentSpecsForSettings } from "../../stacks/contents.ts";
 import { CLUSTER_IS_SELECTED_ENV } from "../../stacks/ownership/fixedContext.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
-import { decodeYamlBytes, parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import { SettingsError } from "../../stacks/settings/load.ts";
 import { formatClusterFlags } from "../parser/formatClusterFlags.ts";
@@ -113,31 +113,6 @@ export function localBackendEnvironment(folder: string): Record<string, string> 
     PULUMI_BACKEND_URL: `file://${join(folder, "backend")}`,
     PULUMI_CONFIG_PASSPHRASE: readFileSync(secret, "utf8"),
   };
-}
-
-const CLOUD_URL = /^(s3|gs|azblob|postgres|awskms|azurekeyvault|gcpkms|hashivault):/;
-
-/** Checks whether the engine needs a cloud service for the stack's state or for its secrets key. */
-export function needsCloudAccess(
-  stackFile: string,
-  isLocal: boolean,
-  backend = process.env["PULUMI_BACKEND_URL"],
-): boolean {
-  const secrets: unknown = parsePulumiYaml(stackFile).get("secretsprovider");
-  return [isLocal ? undefined : backend, secrets].some(
-    (address) => typeof address === "string" && CLOUD_URL.test(address),
-  );
-}
-
-/** Finds, downloads or builds a Pulumi engine that supports the stack. */
-export function ensureEngineForStack(
-  stack: string,
-  isLocal: boolean,
-  progress: (line: string) => void,
-  signal?: AbortSignal,
-): Promise<PulumiEngine> {
-  const clouds = needsCloudAccess(decodeYamlBytes(readFileSync(requireStackFile(stack))).text, isLocal);
-  return ensurePulumiEngine({ progress, fetch: true, clouds, signal });
 }
 
 /** Returns a stack's working copy, which is empty if the local cluster does not have the stack. */
@@ -246,7 +221,7 @@ export async function prepareLocalTarget(
   const cluster =
     running ?? (await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack), stack)));
   onCluster?.({ kubeconfig: cluster.kubeconfig });
-  const engine = await ensureEngineForStack(stack, true, say);
+  const engine = await ensurePulumiEngine({ progress: say, fetch: true });
   const missing = componentsOmittedLocally(stack, cluster);
   const text = describeOmittedComponents(stack, missing);
   if (text !== undefined) say(text);
@@ -261,7 +236,7 @@ export async function prepareKubeconfigTarget(
   access: KubeconfigSource,
   say: (line: string) => void,
 ): Promise<EngineOptions> {
-  const engine = await ensureEngineForStack(stack, false, say);
+  const engine = await ensurePulumiEngine({ progress: say, fetch: true });
   return {
     ...prepareEngineOptions(stack, engine, access, resolveStateFolder(access, false), false),
     target: formatClusterFlags(access),

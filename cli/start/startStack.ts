@@ -20,14 +20,19 @@ import type { DeployEvent, UpResult } from "../../deploy/engine/results.ts";
 import type { ProgressDisplay, ProgressTask } from "../../deploy/progress/liveProgress.ts";
 import { VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
-import { ensureLocalCluster, type LocalCluster, type PulumiEngine, startLocalCluster } from "../../local/index.ts";
+import {
+  ensureLocalCluster,
+  ensurePulumiEngine,
+  type LocalCluster,
+  type PulumiEngine,
+  startLocalCluster,
+} from "../../local/index.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { formatClusterFlags } from "../parser/formatClusterFlags.ts";
 import {
   assertLocalClusterHasRoom,
   componentsOmittedLocally,
   componentsToDeployLater,
-  ensureEngineForStack,
   localClusterRequirements,
   prepareEngineOptions,
   requirementsForStart,
@@ -151,7 +156,7 @@ async function prepareClusterAndEngine(
     wasPresent = false;
     report(line);
   };
-  const announced = ensureEngineForStack(stack, !access, onProgress, abort.signal).then((engine) => {
+  const announced = ensurePulumiEngine({ progress: onProgress, fetch: true, signal: abort.signal }).then((engine) => {
     task.finish(wasPresent ? undefined : "Prepared Pulumi");
     // On a cluster that the user keeps, it matters which providers have written the state.
     if (verbose || access) for (const line of engine.describe()) display.print(`Using ${line}`);

@@ -8,6 +8,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
+import { pulumiSdkVersion } from "../../local/versions.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import type { AppliedSettingsByPath } from "../../stacks/state/appliedSettings.ts";
 import { isFinishedStashUrn, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
@@ -176,18 +177,13 @@ export function createPlanRecorder(): PlanRecorder {
 /** The order must not affect the digest, because the engine processes resources in parallel. */
 const toUnorderedObject = (map: ReadonlyMap<string, unknown>): unknown => Object.fromEntries(map);
 
-/**
- * Returns the versions of the software that produces the plan. The provider versions come from this package's
- * dependencies.
- */
-export function readPackageVersions(): Readonly<Record<string, string>> {
+/** Returns the versions of the software that produces the plan. Each SDK requests the provider of its own version. */
+function readVersions(pulumi: string): Readonly<Record<string, string>> {
   const file = readFileSync(join(import.meta.dirname, "..", "..", "package.json"), "utf8");
-  const { version, dependencies } = JSON.parse(file) as { version: string; dependencies: Record<string, string> };
-  const pulumiPackages = Object.entries(dependencies).filter(([name]) => name.startsWith("@pulumi/"));
-  return { "kafka-platform": version, ...Object.fromEntries(pulumiPackages) };
+  const { version } = JSON.parse(file) as { version: string };
+  // The program that installs this package chooses these, whereas the package's version determines the other SDKs.
+  const installed = ["kubernetes", "pulumi", "random"].map(
+    (name) => [`@pulumi/${name}`, pulumiSdkVersion(name)] as const,
+  );
+  return { "kafka-platform": version, ...Object.fromEntries(installed), pulumi };
 }
-
-const readVersions = (pulumi: string): Readonly<Record<string, string>> => ({
-  ...readPackageVersions(),
-  pulumi,
-});

@@ -1,5 +1,5 @@
 FROM node:24.21.0-bookworm-slim
-ARG PULUMI_VERSION=3.230.0
+ARG PULUMI_VERSION=3.280.0
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates curl git openssh-client tini \
   && rm -rf /var/lib/apt/lists/* \

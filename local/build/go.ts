@@ -81,7 +81,8 @@ const mainFile = (name: string): string => join(import.meta.dirname, name, "main
 function requirements(recipe: GoBuildRecipe): string[] {
   const all: readonly GoBuildRecipe[] = recipe.shares ? Object.values(GO_BUILD_RECIPES) : [recipe];
   const modules = all.filter(({ shares, module, isOlder }) => shares === recipe.shares && module !== "" && !isOlder);
-  return [...new Set(modules.map(({ module, version }) => `require ${module} v${version}`))];
+  const required = [...modules.map(({ module, version }) => `${module} v${version}`), ...(recipe.requires ?? [])];
+  return [...new Set(required)].map((module) => `require ${module}`);
 }
 
 /**
@@ -93,7 +94,7 @@ async function renderGoMod(name: string, recipe: GoBuildRecipe): Promise<string>
   const parent = recipe.importsInternal ? recipe.module : "kafka-platform-local";
   const lines = [`module ${parent}/${name}`, "go 1.25.0", ...requirements(recipe)];
   if (recipe.corrections) lines.push(`replace ${recipe.module} => ./${PATCHED_FOLDER}`);
-  if (recipe.isOlder) lines.push(`replace ${recipe.module} => ${recipe.module} v${recipe.version}`);
+  else if (recipe.isOlder) lines.push(`replace ${recipe.module} => ${recipe.module} v${recipe.version}`);
   if (recipe.shares) {
     const found = await runHostCommand("go", [
       "list",

@@ -1,6 +1,11 @@
 /** Lists the programs that are built from Go modules. */
 import { EMBEDDED_VERSIONS, pluginInstallCommand, pulumiSdkVersion } from "../versions.ts";
-import { CERT_MANAGER_PATCHES, KUBERNETES_PROVIDER_PATCHES, PULUMI_CLI_PATCHES, type SourcePatch } from "./patches.ts";
+import {
+  CERT_MANAGER_PATCHES,
+  KUBERNETES_PROVIDER_PATCHES,
+  LANGUAGE_HOST_PATCHES,
+  type SourcePatch,
+} from "./patches.ts";
 
 /** Describes how to build a set of binaries from one Go module. */
 export interface GoBuildRecipe {
@@ -29,6 +34,8 @@ export interface GoBuildRecipe {
   shares?: true;
   /** Whether the module is older than the version that the other shared builds require, and must replace it. */
   isOlder?: true;
+  /** Further modules to require, each with its version. */
+  requires?: readonly string[];
 }
 
 const kubernetesVersion = EMBEDDED_VERSIONS.kubernetes;
@@ -47,12 +54,13 @@ function kubernetesRecipe(...commands: string[]): GoBuildRecipe {
   };
 }
 
-const pulumi = {
+/** The CLI does not share its dependencies, because Kubernetes and the provider do not compile with such new ones. */
+const pulumiRecipe = (version: string): GoBuildRecipe => ({
   module: "github.com/pulumi/pulumi/pkg/v3",
-  version: EMBEDDED_VERSIONS.pulumi,
+  version,
   packages: ["github.com/pulumi/pulumi/pkg/v3/cmd/pulumi"],
-  variables: [`github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v${EMBEDDED_VERSIONS.pulumi}`],
-};
+  variables: [`github.com/pulumi/pulumi/sdk/v3/go/common/version.Version=v${version}`],
+});
 
 /** The recipes for everything that is built from source, keyed by the name of the folder in the cache. */
 export const GO_BUILD_RECIPES = {
@@ -102,22 +110,18 @@ export const GO_BUILD_RECIPES = {
     tags: "remove_all_sd,enable_kubernetes_sd",
   },
   pause: { module: "", version: EMBEDDED_VERSIONS.pause, packages: ["."] },
-  pulumi: {
-    ...pulumi,
-    corrections: PULUMI_CLI_PATCHES,
-    shares: true,
-  },
-  /** The CLI with support for state and secrets that are stored in a cloud. */
-  "pulumi-with-clouds": {
-    ...pulumi,
-    shares: true,
-  },
+  pulumi: pulumiRecipe(EMBEDDED_VERSIONS.pulumi),
+  /** Only the tests use it. */
+  "oldest-pulumi": pulumiRecipe(EMBEDDED_VERSIONS.oldestPulumi),
   "pulumi-language-nodejs": {
     module: "github.com/pulumi/pulumi/sdk/v3",
     version: EMBEDDED_VERSIONS.pulumiLanguageHost,
     packages: ["github.com/pulumi/pulumi/sdk/v3/nodejs/cmd/pulumi-language-nodejs"],
     shares: true,
     isOlder: true,
+    corrections: LANGUAGE_HOST_PATCHES,
+    // The module requires an old release that still contains packages which have since become separate modules.
+    requires: ["google.golang.org/genproto v0.0.0-20240311173647-c811ad7063a7"],
   },
   /**
    * Generates SDKs for Python and Go, and only the tests use it. The language host for YAML is built with it because

@@ -34,58 +34,13 @@ export const CERT_MANAGER_PATCHES: readonly SourcePatch[] = [
 ];
 
 /**
- * Removes the cloud clients, which make up more than a third of the code to compile. They provide cloud state backends,
- * cloud secrets providers and function logs. Without them, state is stored in files or in Pulumi's service.
+ * The language host forwards a program's requests to the engine, and this old release loses newer calls and the option
+ * `protect: false` on the way. The program therefore talks to the engine directly.
  */
-export const PULUMI_CLI_PATCHES: readonly SourcePatch[] = [
-  ...removeTexts(
-    "backend/diy/backend.go",
-    '\t_ "gocloud.dev/blob/azureblob" // driver for azblob://\n',
-    '\t"gocloud.dev/blob/gcsblob"     // driver for gs://\n',
-    '\t_ "gocloud.dev/blob/s3blob"    // driver for s3://\n',
-    '\t_ "github.com/pulumi/pulumi/pkg/v3/backend/diy/postgres" // driver for postgres://\n',
-    '\t"github.com/pulumi/pulumi/pkg/v3/authhelpers"\n',
-    `	if p.Scheme == gcsblob.Scheme {
-		blobmux, err = authhelpers.GoogleCredentialsMux(ctx)
-		if err != nil {
-			return nil, err
-		}
-	}
-`,
-  ),
-  ...removeTexts(
-    "secrets/cloud/manager.go",
-    '\t_ "gocloud.dev/secrets/awskms"        // support for awskms://\n',
-    '\t_ "gocloud.dev/secrets/azurekeyvault" // support for azurekeyvault://\n',
-    '\t"gocloud.dev/secrets/gcpkms"          // support for gcpkms://\n',
-    '\t_ "gocloud.dev/secrets/hashivault"    // support for hashivault://\n',
-    '\t"google.golang.org/api/cloudkms/v1"\n',
-    '\t"github.com/pulumi/pulumi/pkg/v3/authhelpers"\n',
-    `	case gcpkms.Scheme:
-		credentials, err := authhelpers.ResolveGoogleCredentials(ctx, cloudkms.CloudkmsScope)
-		if err != nil {
-			return nil, fmt.Errorf("missing google credentials: %w", err)
-		}
-
-		kmsClient, _, err := gcpkms.Dial(ctx, credentials.TokenSource)
-		if err != nil {
-			return nil, fmt.Errorf("failed to connect to gcpkms: %w", err)
-		}
-		opener := gcpkms.URLOpener{
-			Client: kmsClient,
-		}
-
-		return opener.OpenKeeperURL(ctx, u)
-`,
-  ),
-  ...["aws", "cloud_aws", "gcp"].map((cloud) => ({ file: `operations/operations_${cloud}.go` })),
-  ...removeTexts(
-    "operations/resources.go",
-    ...["Cloud", "AWS", "GCP"].map(
-      (cloud) => `	case "${cloud.toLowerCase()}":\n\t\treturn ${cloud}OperationsProvider(ops.config, ops.resource)\n`,
-    ),
-  ),
-];
+export const LANGUAGE_HOST_PATCHES: readonly SourcePatch[] = replaceTexts("nodejs/cmd/pulumi-language-nodejs/main.go", [
+  'fmt.Sprintf("127.0.0.1:%d", handle.Port), pipes',
+  "req.GetMonitorAddress(), pipes",
+]);
 
 /**
  * The two options that pulumi-kubernetes 4.29 added, which is newer than the newest Go module. Since that release, creating an object

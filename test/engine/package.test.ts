@@ -5,11 +5,11 @@ import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from "node:
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { GENERATED_FOLDER } from "../../compat/modules.ts";
-import { openPulumiStack } from "../../deploy/engine/engine.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
-import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
-import { TESTED_PULUMI_VERSION } from "../../stacks/state/engineCalls.ts";
+import { ensureEmbeddedCluster } from "../../local/index.ts";
+import manifest from "../../package.json" with { type: "json" };
 import { INLINED_LIBRARIES } from "../../tools/release/inline.ts";
+import { OwnProject } from "../support/engine/ownProject.ts";
 import { ARCHIVE, EMBEDDED, ROOT, usePackage } from "../support/processes/installedPackage.ts";
 import { listLoadedFiles, packagesOf } from "../support/processes/loadedFiles.ts";
 import { RELEASED_PREFIX, readReleasedExports } from "../support/releasedModules.ts";
@@ -129,24 +129,20 @@ describe("the package", function () {
     }
   });
 
-  it("previews a platform with TLS in a program that has the newest tested Pulumi SDK", async () => {
-    const workDir = folderOf("newest");
-    await install("newest", ARCHIVE, `@pulumi/pulumi@${TESTED_PULUMI_VERSION}`, "@pulumi/kubernetes");
-    const settings = { preset: "none", namespace: { name: "test-newest-sdk" }, security: { mode: "scram-tls" } };
-    writeFileSync(
-      join(workDir, "index.mjs"),
-      `import { KafkaPlatform } from "kafka-platform";\nnew KafkaPlatform("a", ${JSON.stringify(settings)});\n`,
-    );
-    const runtime = "runtime: { name: nodejs, options: { typescript: false } }";
-    writeFileSync(join(workDir, "Pulumi.yaml"), `name: newest\n${runtime}\nmain: index.mjs\n`);
-    const env = {
-      ...(await ensurePulumiEngine()).env,
-      KUBECONFIG: (await ensureEmbeddedCluster()).kubeconfig,
-      PULUMI_BACKEND_URL: `file://${workDir}`,
-      PULUMI_CONFIG_PASSPHRASE: "test",
-    };
-    const { stack } = await openPulumiStack("dev", { workDir, env, create: true });
-    assert.match((await stack.preview()).stdout, /cert-manager\.io\/v1:Certificate .* create/);
+  it("uses the Pulumi SDK of a program that has the oldest supported release, and previews a platform with TLS", async () => {
+    const project = await OwnProject.open((await ensureEmbeddedCluster()).kubeconfig);
+    try {
+      const oldest = Object.entries(manifest.peerDependencies).map(([name, range]) => `${name}@${range.slice(1)}`);
+      await project.shell(`npm install --no-audit --ignore-scripts --save-exact "${ARCHIVE}" ${oldest.join(" ")}`);
+      assert.deepEqual(globSync("**/node_modules/@pulumi/pulumi", { cwd: project.folder }), [
+        "node_modules/@pulumi/pulumi",
+      ]);
+      const example = "npm pkg set type=module; cp node_modules/kafka-platform/examples/own-program/* .";
+      const preview = await project.shell(`${example}; pulumi stack init dev; pulumi preview`);
+      assert.match(preview, /cert-manager\.io\/v1:Certificate .* create/);
+    } finally {
+      project.remove();
+    }
   });
 
   it("provides types with which the example programs compile", async () => {

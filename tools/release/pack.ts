@@ -49,7 +49,7 @@ await pack("kafka-platform-embedded", async (folder) => {
   // The Go sources and the stand-in providers' launchers are not TypeScript, so they have to be copied.
   for (const path of ["local/build", "local/providers", "LICENSE"])
     cpSync(join(ROOT, path), join(folder, path), { recursive: true, filter: isNotTypeScript });
-  const used = ["@grpc/grpc-js", "@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random", "google-protobuf", "yaml"];
+  const used = ["@grpc/grpc-js", "google-protobuf", "yaml"];
   return {
     name: "kafka-platform-embedded",
     version: manifest["version"],
@@ -60,6 +60,7 @@ await pack("kafka-platform-embedded", async (folder) => {
     exports: { ".": "./local/embedded.js", "./package.json": "./package.json" },
     engines: manifest["engines"],
     dependencies: dependencies((name) => used.includes(name)),
+    peerDependencies: manifest["peerDependencies"],
   };
 });
 

@@ -12,6 +12,8 @@ interface LockFile {
 }
 
 const PACKAGE = "kafka-platform";
+/** A project need not list the peer dependencies, so only its lock file shows their versions. */
+const LOCKED_PACKAGES = [PACKAGE, "@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random"];
 
 const readJson = (file: string): unknown => (existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {});
 
@@ -21,8 +23,8 @@ function readRequested(folder: string): Readonly<Record<string, string>> {
 }
 
 /** The lock file tells two releases apart if package.json has a range, or if their archives have the same name. */
-function readLocked(folder: string): string | undefined {
-  const entry = (readJson(join(folder, "package-lock.json")) as LockFile).packages?.[`node_modules/${PACKAGE}`];
+function readLocked(folder: string, name: string): string | undefined {
+  const entry = (readJson(join(folder, "package-lock.json")) as LockFile).packages?.[`node_modules/${name}`];
   return entry && `${entry.version} (${entry.integrity ?? "no checksum"})`;
 }
 
@@ -35,6 +37,8 @@ export function describePackageMismatch(commit: string, image: string): string |
   const [wanted, installed] = [readRequested(commit), readRequested(image)];
   const different = [PACKAGE, ...Object.keys(wanted)].find((name) => wanted[name] !== installed[name]);
   if (different !== undefined) return describe(`${different} in package.json`, wanted[different], installed[different]);
-  const [locked, built] = [readLocked(commit), readLocked(image)];
-  return locked === built ? undefined : describe(`${PACKAGE} in package-lock.json`, locked, built);
+  const changed = LOCKED_PACKAGES.find((name) => readLocked(commit, name) !== readLocked(image, name));
+  return (
+    changed && describe(`${changed} in package-lock.json`, readLocked(commit, changed), readLocked(image, changed))
+  );
 }

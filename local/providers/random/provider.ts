@@ -1,13 +1,10 @@
 /**
  * Implements the random provider. A result is generated once, stored in the state, and regenerated when any input
- * changes.
+ * changes. It is modelled on release 4.21.2 of pulumi-random.
  */
 import { isDeepStrictEqual } from "node:util";
 import { RANDOM_RESOURCE_TYPES, type RandomResourceType } from "./resources.ts";
 import { containsUnknownValue, type PropertyMap, UNKNOWN_VALUE_SENTINEL, unwrapSecretProperties } from "./values.ts";
-
-/** The release of pulumi-random that this provider is modelled on. */
-export const RANDOM_PROVIDER_VERSION = "4.21.2";
 
 export interface InputCheckFailure {
   readonly property: string;

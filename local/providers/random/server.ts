@@ -6,7 +6,8 @@ import type * as pb from "@pulumi/pulumi/proto/provider_pb.js";
 import providerPb from "@pulumi/pulumi/proto/provider_pb.js";
 import emptyPb from "google-protobuf/google/protobuf/empty_pb.js";
 import structPb from "google-protobuf/google/protobuf/struct_pb.js";
-import { checkRandomInputs, createRandomResource, diffRandomInputs, RANDOM_PROVIDER_VERSION } from "./provider.ts";
+import { pulumiSdkVersion } from "../../versions.ts";
+import { checkRandomInputs, createRandomResource, diffRandomInputs } from "./provider.ts";
 import type { PropertyMap } from "./values.ts";
 
 type Struct = InstanceType<typeof structPb.Struct>;
@@ -44,7 +45,8 @@ const service = {
   attach: emptyResponse,
   getPluginInfo: unary(() => {
     const response = new pluginPb.PluginInfo();
-    response.setVersion(RANDOM_PROVIDER_VERSION);
+    // The engine warns on every run if the provider is older than the SDK.
+    response.setVersion(pulumiSdkVersion("random"));
     return response;
   }),
   getSchema: unsupported("schema"),

@@ -1,10 +1,12 @@
-/** Checks out a released commit into a temporary folder, where it uses the currently installed packages. */
+/** Checks out a released commit into a temporary folder, where it uses its own Pulumi SDKs and our other packages. */
 import { execFileSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as deploy from "../../../deploy/index.ts";
+import { buildFolderOnce, cacheFolder, cacheKey } from "../../../local/cache.ts";
+import { runHostCommand } from "../../../local/run.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../paths.ts";
 
@@ -15,6 +17,20 @@ export interface ReleasedProgram {
   readonly folder: string;
   readonly deploy: typeof deploy;
   remove(): void;
+}
+
+const SDKS = ["@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random"];
+
+/** Installs the versions of the SDKs that a release specifies, and returns their node_modules. */
+async function installSdks(release: string): Promise<string> {
+  const manifest = JSON.parse(readFileSync(join(release, "package.json"), "utf8")) as Record<string, object>;
+  const versions = Object.entries({ ...manifest["dependencies"], ...manifest["peerDependencies"] });
+  const packages = versions.filter(([name]) => SDKS.includes(name)).map((entry) => entry.join("@"));
+  const folder = join(cacheFolder(), "tools", cacheKey("released", "sdks", packages));
+  await buildFolderOnce(folder, async (prefix) => {
+    await runHostCommand("npm", ["install", "--prefix", prefix, "--no-audit", "--ignore-scripts", ...packages]);
+  });
+  return join(folder, "node_modules");
 }
 
 /** @throws Error that explains how to fetch the commit, if the clone does not contain it */
@@ -30,9 +46,17 @@ export async function checkOutRelease(commit: string): Promise<ReleasedProgram> 
     });
   }
   // The bundle cache is not shared, because otherwise each version could run the other version's agent.
-  mkdirSync(join(folder, "node_modules"));
-  for (const name of readdirSync(projectPath("node_modules")).filter((one) => one !== ".cache"))
-    symlinkSync(projectPath("node_modules", name), join(folder, "node_modules", name));
+  const names = [
+    ...readdirSync(projectPath("node_modules")).filter((name) => name !== ".cache" && name !== "@pulumi"),
+    ...readdirSync(projectPath("node_modules", "@pulumi")).map((name) => `@pulumi/${name}`),
+  ];
+  const sdks = await installSdks(folder);
+  mkdirSync(join(folder, "node_modules", "@pulumi"), { recursive: true });
+  for (const name of names)
+    symlinkSync(
+      join(SDKS.includes(name) ? sdks : projectPath("node_modules"), name),
+      join(folder, "node_modules", name),
+    );
   const url = pathToFileURL(join(folder, "deploy/index.ts")).href;
   return {
     folder,

@@ -47,7 +47,7 @@ function kubernetesState(args: pulumi.runtime.MockResourceArgs, inputs: Record<s
   const metadata = { ...given, name: given.name ?? `${args.name}-${stable(args.name, 4).toString("hex")}` };
   return {
     id: given.namespace === undefined ? metadata.name : `${given.namespace}/${metadata.name}`,
-    state: { ...inputs, metadata, ...(args.type === JOB ? { status: COMPLETE } : {}) },
+    state: { ...inputs, metadata, __inputs: inputs, ...(args.type === JOB ? { status: COMPLETE } : {}) },
   };
 }
 

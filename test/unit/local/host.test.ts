@@ -35,10 +35,12 @@ describe("local host: the requirements of the embedded cluster", () => {
     assert.equal(text.split("\n").filter((line) => line.startsWith("  - ")).length, 3);
   });
 
-  it("include Go 1.25 or later", () => {
+  it("include Go 1.26.6 or later", () => {
     assert.deepEqual(
-      ["1.24.9", "1.25", "1.25.0", "1.100.1", "2.0"].map((version) => goVersionProblem(version) === undefined),
-      [false, true, true, true, true],
+      ["1.25.9", "1.26.5", "1.26.6", "1.26.10", "1.100.1", "2.0"].map(
+        (version) => goVersionProblem(version) === undefined,
+      ),
+      [false, false, true, true, true, true],
     );
   });
 });

@@ -1,16 +1,19 @@
 import { strict as assert } from "node:assert";
 import { readFileSync } from "node:fs";
-import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS } from "../../../local/versions.ts";
+import { EMBEDDED_IMAGE_NAMES, EMBEDDED_VERSIONS, pulumiSdkVersion } from "../../../local/versions.ts";
+import { MIN_PULUMI_VERSION, TESTED_PULUMI_VERSION } from "../../../stacks/state/engineCalls.ts";
 import { projectPath } from "../../support/paths.ts";
 
 describe("the versions that the local cluster pins", () => {
   const manifest = JSON.parse(readFileSync(projectPath("package.json"), "utf8")) as Record<
-    "dependencies" | "devDependencies",
+    "devDependencies",
     Record<string, string>
   >;
 
-  it("include a Pulumi CLI with the same version as the SDK", () => {
-    assert.equal(EMBEDDED_VERSIONS.pulumi, manifest.dependencies["@pulumi/pulumi"]);
+  it("include the oldest and the newest Pulumi CLI of the manual, and the newest one matches the SDK", () => {
+    const { oldestPulumi, pulumi } = EMBEDDED_VERSIONS;
+    assert.deepEqual([oldestPulumi, pulumi], [MIN_PULUMI_VERSION, TESTED_PULUMI_VERSION]);
+    assert.equal(pulumi, pulumiSdkVersion("pulumi"));
   });
 
   // The two may differ within a major release: the npm package must exist for every laptop, whereas a new image restarts

@@ -49,7 +49,7 @@ describe("package.json", () => {
       assert.match(page, new RegExp(MIN_PULUMI_VERSION.replace(/\.0$/, "").replace(".", "\\.")));
   });
 
-  it("pins every package to an exact version, so that everyone tests the same code", () => {
+  it("pins every package but the peer dependencies to an exact version, so that everyone runs the same code", () => {
     const all = Object.entries({ ...manifest.dependencies, ...manifest.devDependencies });
     assert.deepEqual(
       all.filter(([, version]) => !/^\d+\.\d+\.\d+$/.test(version)),
@@ -58,8 +58,7 @@ describe("package.json", () => {
   });
 
   it("has the same versions of Pulumi and Node.js as the workflows", () => {
-    assert.equal(text(".pulumi.version").trim(), manifest.dependencies["@pulumi/pulumi"]);
-    assert.ok(text(".pulumi.version").trim().localeCompare(TESTED_PULUMI_VERSION, "en", { numeric: true }) <= 0);
+    assert.equal(text(".pulumi.version").trim(), TESTED_PULUMI_VERSION);
     assert.equal(text(".nvmrc").trim(), manifest.devDependencies["node"]);
   });
 });

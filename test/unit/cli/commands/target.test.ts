@@ -52,6 +52,9 @@ describe("the target of a command", () => {
     assert.equal(findStateBackend(selfHosted, folder), "https://pulumi.invalid");
     writeFileSync(join(folder, "credentials.json"), '{ "current": "s3://login" }');
     assert.equal(findStateBackend(env, folder), "s3://login");
+    writeFileSync(join(folder, "credentials.json"), '{ "$pulumiSecureStore": 1 }');
+    writeFileSync(join(folder, "pulumi"), `#!/bin/sh\necho '{ "url": "s3://encrypted" }'\n`, { mode: 0o755 });
+    assert.equal(findStateBackend({ ...env, PATH: folder }, folder), "s3://encrypted");
     writeFileSync(join(folder, "Pulumi.yaml"), "backend: { url: s3://project }");
     assert.equal(findStateBackend(env, folder), "s3://project");
     assert.equal(findStateBackend({ ...env, PULUMI_BACKEND_URL: "s3://variable" }, folder), "s3://variable");
@@ -68,5 +71,7 @@ describe("the target of a command", () => {
     mkdirSync(stacks, { recursive: true });
     writeFileSync(join(stacks, "shop.json"), "{}");
     assert.deepEqual([folderHoldsStack(folder, "shop"), folderHoldsStack(folder, "hop")], [true, false]);
+    writeFileSync(join(stacks, "compressed.json.zst"), "");
+    assert.ok(folderHoldsStack(folder, "compressed"));
   });
 });

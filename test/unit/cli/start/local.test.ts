@@ -1,7 +1,7 @@
 /** Tests how `--local` and `npm start` adapt a stack file, and what they require to run it. */
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
-import { localClusterRequirements, needsCloudAccess, tryLoadLocalSettings } from "../../../../cli/start/local.ts";
+import { localClusterRequirements, tryLoadLocalSettings } from "../../../../cli/start/local.ts";
 import {
   disableComponentsInYaml,
   selectOmittedComponents,
@@ -66,18 +66,6 @@ describe("deploy: a stack's requirements for the embedded cluster", () => {
 
   it("include cert-manager if the stack uses TLS", () => {
     assert.equal(localClusterRequirements(tryLoadLocalSettings("prod"))?.certManager, true);
-  });
-});
-
-describe("deploy: an engine that is built from source", () => {
-  it("needs cloud access if the stack's state backend or secrets provider is in a cloud", () => {
-    const plain = "config:\n  kafka-platform:preset: selfmonitor\n";
-    assert.equal(needsCloudAccess(plain, false, "s3://states"), true);
-    assert.equal(needsCloudAccess(`secretsprovider: awskms://alias/kafka\n${plain}`, true, ""), true);
-    assert.equal(needsCloudAccess(plain, true, "s3://states"), false, "this machine's own cluster has its own states");
-    for (const backend of ["", "file://~", "https://api.pulumi.com"]) {
-      assert.equal(needsCloudAccess(`secretsprovider: passphrase\n${plain}`, false, backend), false, backend);
-    }
   });
 });
 

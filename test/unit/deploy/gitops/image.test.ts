@@ -89,20 +89,24 @@ describe("the image for the operator", () => {
   });
 
   it("refuses a commit that asks for another release or another package", () => {
-    const project = (name: string, dependencies: object, integrity = "sha512-a"): string => {
-      const packages = { "node_modules/kafka-platform": { version: "1.0.0", integrity } };
+    const project = (name: string, dependencies: object, integrity = "sha512-a", sdk = "3.230.0"): string => {
+      const packages = {
+        "node_modules/kafka-platform": { version: "1.0.0", integrity },
+        "node_modules/@pulumi/pulumi": { version: sdk },
+      };
       write(`${name}/package.json`, JSON.stringify({ name, dependencies }));
       write(`${name}/package-lock.json`, JSON.stringify({ packages }));
       return join(folder, name);
     };
     const release = { "kafka-platform": "file:1.tgz" };
     const image = project("image", release);
-    const check = (dependencies: object, integrity?: string): string =>
-      describePackageMismatch(project("commit", dependencies, integrity), image) ?? "";
+    const check = (dependencies: object, integrity?: string, sdk?: string): string =>
+      describePackageMismatch(project("commit", dependencies, integrity, sdk), image) ?? "";
     assert.equal(check(release), "");
     assert.match(check({ "kafka-platform": "file:2.tgz" }), /found file:2\.tgz, expected file:1\.tgz/);
     assert.match(check({}), /kafka-platform in package\.json: found nothing/);
     assert.match(check({ ...release, zod: "4" }), /zod in package\.json: found 4, expected nothing/);
     assert.match(check(release, "sha512-b"), /package-lock\.json: found 1\.0\.0 \(sha512-b\)/);
+    assert.match(check(release, undefined, "3.280.0"), /@pulumi\/pulumi in package-lock\.json: found 3\.280\.0/);
   });
 });

@@ -7,7 +7,8 @@ import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { listLoadedFiles, packagesOf } from "../../../support/processes/loadedFiles.ts";
 
-const { dependencies } = JSON.parse(readFileSync(projectPath("package.json"), "utf8")) as { dependencies: object };
+const manifest = JSON.parse(readFileSync(projectPath("package.json"), "utf8")) as Record<string, object>;
+const dependencies = { ...manifest["dependencies"], ...manifest["peerDependencies"] };
 
 const script = (code: string): string[] => ["--input-type=module", "--eval", code];
 const LOAD_PROGRAM = 'await (await import("./deploy/load.mjs")).loadLinked("index");';
