@@ -6,7 +6,10 @@
  */
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 
-/** The engine prints this when it receives the first stop request. */
+/**
+ * The engine prints this when it receives the first stop request. It hardly prints other messages of this kind, so in case
+ * the wording changes, any message at the time of a signal counts as an acknowledgement too.
+ */
 const CANCELLING_MESSAGE = /received; cancelling/i;
 /** How long to wait for the engine's acknowledgement. */
 const ACKNOWLEDGE_WAIT_MS = 1_000;
@@ -23,11 +26,19 @@ export interface EngineStopForwarder {
 export function forwardFirstAbortSignal(callerSignal: AbortSignal | undefined): EngineStopForwarder {
   const controller = new AbortController();
   let isEngineStopping = false;
+  let lastMessageTime = Number.NEGATIVE_INFINITY;
   const forward = () => {
     if (!isEngineStopping) controller.abort();
   };
+  const forwardUnlessAcknowledged = () => {
+    const earliestAcknowledgement = performance.now() - ACKNOWLEDGE_WAIT_MS;
+    setTimeout(() => {
+      isEngineStopping ||= lastMessageTime >= earliestAcknowledgement;
+      forward();
+    }, ACKNOWLEDGE_WAIT_MS).unref();
+  };
   const stop = () => {
-    if (/^SIG[A-Z]+$/.test(String(callerSignal?.reason))) setTimeout(forward, ACKNOWLEDGE_WAIT_MS).unref();
+    if (/^SIG[A-Z]+$/.test(String(callerSignal?.reason))) forwardUnlessAcknowledged();
     else forward();
   };
   callerSignal?.addEventListener("abort", stop, { once: true });
@@ -35,7 +46,9 @@ export function forwardFirstAbortSignal(callerSignal: AbortSignal | undefined): 
     ...(callerSignal ? { signal: controller.signal } : {}),
     isEngineStopping: () => isEngineStopping,
     onEvent: ({ stdoutEvent }) => {
-      isEngineStopping ||= CANCELLING_MESSAGE.test(stdoutEvent?.message ?? "");
+      if (stdoutEvent === undefined) return;
+      lastMessageTime = performance.now();
+      isEngineStopping ||= CANCELLING_MESSAGE.test(stdoutEvent.message);
     },
   };
 }

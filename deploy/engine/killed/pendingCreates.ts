@@ -2,6 +2,7 @@
  * Decides what happens to the resources that a killed deployment was creating. Each may exist although the state lacks
  * it. Other pending operations need no care, because their resources are still in the state.
  */
+import { isDeepStrictEqual } from "node:util";
 import { readStoredText } from "../../../stacks/ownership/footprint.ts";
 
 /** A resource of an exported state, in which secrets are encrypted. */
@@ -122,7 +123,7 @@ export async function resolvePendingCreates(
       // The next deployment runs a Job with another name. This Job may still be moving replicas, so it is not deleted.
       await client.expireJob(object);
       notes.push(`${subject} Kubernetes deletes it after it has ended.`);
-    } else if (canAppend(resource, resources)) {
+    } else if (canAppend(resource, resources) && hasKnownLayout(resource, state.resources ?? [])) {
       resources.push(toAdoptedResource(object, created, resources));
       notes.push(`${subject} It is now in the state, so the next deployment updates or deletes it.`);
     } else {
@@ -139,6 +140,16 @@ const canAppend = ({ urn, parent, provider }: StateResource, resources: readonly
   resources.every((other) => other.urn !== urn) &&
   resources.some((other) => other.urn === parent) &&
   resources.some((other) => `${other.urn}::${other.id}` === provider);
+
+/** The outputs in which the Kubernetes provider keeps its own records. They are not documented. */
+const PROVIDER_OUTPUTS = ["__fieldManager", "__initialApiVersion", "__inputs"] as const;
+
+/** Whether the provider has written an entry with exactly these outputs. Another release may need other ones. */
+const hasKnownLayout = ({ provider }: StateResource, resources: readonly StateResource[]): boolean =>
+  resources.some((other) => {
+    const privateKeys = Object.keys(other.outputs ?? {}).filter((key) => key.startsWith("__"));
+    return other.provider === provider && isDeepStrictEqual(privateKeys.sort(), PROVIDER_OUTPUTS);
+  });
 
 /**
  * Returns an entry like the one that the provider writes if it is stopped while it waits for a new object. The outputs

@@ -8,17 +8,22 @@ const event = (message: string) => ({ sequence: 0, timestamp: 0, stdoutEvent: { 
 
 describe("deploy: a request to stop", () => {
   it("is forwarded to the engine only if the engine has not received the signal itself", async () => {
-    for (const [message, isPassedOn] of [
-      ["^C received; cancelling. If you would like to terminate immediately, press ^C again.", false],
-      ["updating", true],
-    ] as const) {
+    const isForwarded = async (message: string | undefined, delayMs = 0) => {
       const caller = new AbortController();
-      const { signal, onEvent: heard } = forwardFirstAbortSignal(caller.signal);
+      const { signal, onEvent } = forwardFirstAbortSignal(caller.signal);
+      onEvent(message === undefined ? { sequence: 0, timestamp: 0 } : event(message));
+      await sleep(delayMs);
       caller.abort("SIGTERM");
-      heard(event(message));
       await sleep(1_100);
-      assert.equal(signal?.aborted, isPassedOn, message);
-    }
+      return signal?.aborted;
+    };
+    const results = await Promise.all([
+      isForwarded("^C received; cancelling. If you would like to terminate immediately, press ^C again.", 1_100),
+      isForwarded("Stopping, in the words of a later release."),
+      isForwarded("An earlier notice.", 1_100),
+      isForwarded(undefined),
+    ]);
+    assert.deepEqual(results, [false, false, true, true]);
     assert.equal(forwardFirstAbortSignal(undefined).signal, undefined);
     const caller = new AbortController();
     const { signal } = forwardFirstAbortSignal(caller.signal);

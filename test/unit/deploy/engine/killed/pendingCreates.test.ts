@@ -33,6 +33,8 @@ const creating = (resource: StateResource, ...resources: StateResource[]): State
 describe("a Kubernetes object that a killed deployment was creating", () => {
   const connect = object("apps/v1", "Deployment", "connect");
   const writes: string[] = [];
+  /** The outputs of an entry that the provider has written. */
+  let outputs: Record<string, unknown>;
   let answer: readonly [status: number, metadata?: object];
   const server = createServer((request, response) => {
     void text(request).then((body) => {
@@ -51,6 +53,7 @@ describe("a Kubernetes object that a killed deployment was creating", () => {
   beforeEach(() => {
     answer = [200, CREATED];
     writes.length = 0;
+    outputs = { __inputs: {}, __initialApiVersion: "v1", __fieldManager: "pulumi-kubernetes-2" };
   });
   after(() => {
     server.close().closeAllConnections();
@@ -70,7 +73,7 @@ describe("a Kubernetes object that a killed deployment was creating", () => {
     });
     const provider = { urn: "provider", id: "1", type: "pulumi:providers:kubernetes", inputs: { kubeconfig } };
     return resolvePendingCreates(
-      creating(pending, provider, ...resources),
+      creating(pending, provider, { ...object("v1", "Namespace", "kafka"), outputs }, ...resources),
       createPendingObjectClient([provider], {}, "."),
     );
   }
@@ -105,6 +108,15 @@ describe("a Kubernetes object that a killed deployment was creating", () => {
       writes.join("\n"),
       /^PATCH \/apis\/batch\/v1\/namespaces\/kafka\/jobs\/drain .*"ttlSecondsAfterFinished":3600.*$/,
     );
+  });
+
+  it("is reported with a command if the provider writes its entries in an unknown layout", async () => {
+    for (const other of [{ ...outputs, __layout: 2 }, { __inputs: {} }]) {
+      outputs = other;
+      const { adopted, notes } = await resolve(connect);
+      assert.deepEqual(adopted, []);
+      assert.match(notes.join(), /kubectl -n kafka delete deployment connect$/);
+    }
   });
 
   it("is reported with a command if it was to replace another object", async () => {
