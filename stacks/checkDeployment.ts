@@ -13,11 +13,12 @@ import { planLosses } from "./approvals/plannedLosses.ts";
 import { findClusterProblems } from "./clusterCheck/index.ts";
 import { loadDeploymentSettings } from "./deploymentSettings.ts";
 import { type PlatformInput, resolveSettingInputs } from "./embedding/inputs.ts";
-import { type CheckOverrides, createClusterLookups, writesFiles } from "./embedding/lookups.ts";
+import { type CheckOverrides, createClusterLookups, isClusterUnknown, writesFiles } from "./embedding/lookups.ts";
 import { assertPlatformNotMoved } from "./embedding/moved.ts";
 import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/options.ts";
 import { toPlainSettings } from "./embedding/plainSettings.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
+import { listAlternativeSettings, type UnknownCluster } from "./embedding/unknownCluster.ts";
 import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
 import { holdRestarts } from "./maintenance/hold.ts";
 import { findPauseProblems } from "./maintenance/paused.ts";
@@ -69,6 +70,10 @@ export interface CheckedDeployment {
   /** Undefined for a stack that has never had the repair. */
   readonly fieldManagerOf: FieldManagerLookup | undefined;
   readonly podWork: PodWork | undefined;
+  /** Set in a preview that does not know the cluster. */
+  readonly unknownCluster: UnknownCluster | undefined;
+  /** Set in the preview of a new platform, which does not know the ID of its Kafka cluster. */
+  readonly isFirstPreview: boolean;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
   readonly fixedObjects: readonly LiveKubernetesObject[];
   /** The unchanged objects in Pulumi's state. The list is empty unless the deploy library has found them reliable. */
@@ -218,8 +223,10 @@ async function runChecks(
   // The first deployment of an earlier release may have failed after it had created the StatefulSets.
   const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
-  // A provider that writes files has no cluster in which it could overwrite a field.
-  const overwrite = mayOverwriteFields(problems) || writesFiles(options.kubernetes);
+  // A provider that writes files has no cluster in which it could overwrite a field. The preview for an unknown cluster
+  // must match a deployment whose checks can read that cluster.
+  const overwrite =
+    mayOverwriteFields(problems) || writesFiles(options.kubernetes) || isClusterUnknown(options.kubernetes);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   const rollout: RolloutRecord = {
     ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
@@ -249,6 +256,10 @@ async function runChecks(
     identity,
     rollout,
     overwrite,
+    unknownCluster: isClusterUnknown(options.kubernetes)
+      ? { alternatives: listAlternativeSettings(loaded) }
+      : undefined,
+    isFirstPreview: pulumi.runtime.isDryRun() && previous.record === undefined && stored.length === 0,
     fieldManagerOf: deploymentMarker.isEnabled(settings)
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,

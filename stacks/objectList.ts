@@ -1,15 +1,20 @@
 /**
- * Produces the list from which the repair restores objects. The manifests are recorded as they are sent to the engine,
- * so that the list includes what the program's transformations have added.
+ * Produces the list from which the repair restores objects. The manifests are read back from the engine after they have
+ * been applied, because a calling program can change them with `transforms`, `transformations` and `ignoreChanges`.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { gzipSync } from "fflate";
+import { type LiveObject, withRunningClaimTemplates } from "../components/repair/job/compare.ts";
 import { LIST_FORMAT, type Manifest, type ObjectList } from "../components/repair/job/objectList.ts";
 import { listPartDeferredKey } from "../components/repair/objects.ts";
-import { isApplied, type RepairTarget } from "../components/repair/targets.ts";
+import { isApplied, isFilledByOthers, type RepairTarget } from "../components/repair/targets.ts";
 import { resolveDeferredValues, type StringInput } from "../components/shared/deferred.ts";
 import { shortDigest } from "../components/shared/digest.ts";
+import { getAtPath, withValueAtPath } from "../components/shared/settings/path.ts";
+import { isUnitTest } from "../components/shared/testing/pulumiMocks.ts";
 import { formatBytes } from "../kafka/values/units.ts";
+import { REPLICAS_PATH } from "./state/autoscaling.ts";
+import { readAppliedObject, unknownValue } from "./state/engineCalls.ts";
 
 /** A Secret holds 1 MiB. */
 const PART_BYTES = 1_000_000;
@@ -45,27 +50,34 @@ export function outlineObjectList(targets: readonly RepairTarget[]): { digest: s
 }
 
 export interface ObjectListRecorder {
-  /** It must follow every transformation that changes inputs. */
+  /** Collects the resources. */
   readonly record: pulumi.ResourceTransformation;
   /** Returns the deferred values with the parts of the list. Call it after the targets have been registered. */
   readonly finish: () => [key: string, value: StringInput][];
 }
 
+interface RecordedObject {
+  readonly resource: pulumi.Resource;
+  /** The declared replicas of a Deployment that an autoscaler scales. */
+  readonly replicas: unknown;
+}
+
 export function createObjectListRecorder(targets: readonly RepairTarget[], parts: number): ObjectListRecorder {
-  const kinds = new Set<unknown>(targets.map(({ address }) => address.kind));
-  const recorded: unknown[] = [];
+  const needed = new Set(
+    targets.filter(({ policy }) => isApplied(policy)).map(({ address }) => [address.kind, address.name].join()),
+  );
+  const recorded: RecordedObject[] = [];
   return {
-    record: ({ props, opts }) => {
+    record: ({ resource, props, opts }) => {
       // A resource with an id is only read.
-      if (kinds.has(props["kind"]) && opts.id === undefined) recorded.push(props);
+      if (opts.id !== undefined || !needed.has([props["kind"], getAtPath(props, ["metadata", "name"])].join()))
+        return undefined;
+      const isAutoscaled = opts.ignoreChanges?.includes(REPLICAS_PATH) === true;
+      recorded.push({ resource, replicas: isAutoscaled ? getAtPath(props, REPLICAS_PATH.split(".")) : undefined });
       return undefined;
     },
     finish: () => {
-      const list = pulumi.secret(
-        resolveOutputs([...recorded]).apply((json) =>
-          compress(JSON.stringify(toObjectList(targets, JSON.parse(json) as Manifest[]))).toString("base64"),
-        ),
-      );
+      const list = pulumi.secret(readCompressedList(targets, isUnitTest() ? [] : recorded));
       return Array.from({ length: parts }, (_, part) => [
         listPartDeferredKey(part),
         list.apply((whole) => slicePart(whole, part, parts)),
@@ -73,6 +85,36 @@ export function createObjectListRecorder(targets: readonly RepairTarget[], parts
     },
   };
 }
+
+/** Returns the list in base64, or an unknown value if a preview cannot know one of the manifests. */
+async function readCompressedList(
+  targets: readonly RepairTarget[],
+  recorded: readonly RecordedObject[],
+): Promise<string> {
+  const manifests = await Promise.all(recorded.map(readManifest));
+  if (pulumi.runtime.isDryRun() && manifests.includes(undefined)) return unknownValue() as string;
+  const list = toObjectList(
+    targets,
+    manifests.filter((manifest) => manifest !== undefined),
+  );
+  return compress(JSON.stringify(list, sortKeys)).toString("base64");
+}
+
+/** Corrects the fields that the platform lets Pulumi ignore, because an update or a refresh changes them in the state. */
+async function readManifest({ resource, replicas }: RecordedObject): Promise<Manifest | undefined> {
+  const applied = await readAppliedObject(resource);
+  if (applied === undefined) return undefined;
+  const manifest = withRunningClaimTemplates(applied.manifest as Manifest, applied.live as LiveObject);
+  return replicas === undefined
+    ? manifest
+    : (withValueAtPath(manifest, REPLICAS_PATH.split("."), replicas) as Manifest);
+}
+
+/** The engine returns the keys of an object in a different order each time. */
+const sortKeys = (_key: string, value: unknown): unknown =>
+  typeof value === "object" && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
+    : value;
 
 function slicePart(base64: string, part: number, parts: number): string {
   const whole = Buffer.from(base64, "base64");
@@ -87,32 +129,12 @@ function toObjectList(targets: readonly RepairTarget[], manifests: readonly Mani
       manifest,
     ]),
   );
-  const objects = targets.map(({ address, policy }) => {
-    const manifest = isApplied(policy) ? byKey.get([address.kind, address.namespace, address.name].join()) : undefined;
+  const objects = targets.map(({ address, policy, spec }) => {
+    const applied = isApplied(policy) ? byKey.get([address.kind, address.namespace, address.name].join()) : undefined;
+    // An update copies what others have written into the state, including private keys.
+    const manifest =
+      applied && isFilledByOthers(spec) ? { ...applied, data: undefined, stringData: undefined } : applied;
     return { ...address, ...policy, ...(manifest && { manifest }) };
   });
   return { format: LIST_FORMAT, objects };
-}
-
-/**
- * Returns a value as JSON, with its Outputs resolved and without nulls, which the provider drops too. `pulumi.output`
- * would create promises for every nested field, which takes seconds in a large stack.
- */
-function resolveOutputs(value: unknown): pulumi.Output<string> {
-  const outputs = new Set<pulumi.Output<unknown>>();
-  const collect = (node: unknown): void => {
-    if (pulumi.Output.isInstance(node)) outputs.add(node);
-    else if (typeof node === "object" && node !== null) Object.values(node).forEach(collect);
-  };
-  collect(value);
-  return pulumi.all([...outputs]).apply((results) => {
-    const resolved = new Map<unknown, unknown>([...outputs].map((output, index) => [output, results[index]]));
-    const substitute = (node: unknown): unknown => {
-      const plain = resolved.has(node) ? resolved.get(node) : node;
-      if (Array.isArray(plain)) return plain.map(substitute);
-      if (typeof plain !== "object" || plain === null) return plain === null ? undefined : plain;
-      return Object.fromEntries(Object.entries(plain).map(([key, child]) => [key, substitute(child)]));
-    };
-    return JSON.stringify(substitute(value));
-  });
 }

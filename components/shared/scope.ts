@@ -8,7 +8,7 @@ export interface ResourceScope {
    */
   readonly prefix: string;
   /** The options of the platform's top-level resources. */
-  readonly options: Pick<pulumi.ResourceOptions, "parent" | "protect">;
+  readonly options: Pick<pulumi.ResourceOptions, "parent" | "protect" | "transformations">;
 }
 
 /**

@@ -112,13 +112,17 @@ const CLUSTER_KEYS = ["kubeconfig", "context", "cluster", "renderYamlToDirectory
 const clusterKeyValues = (config: ProviderConfig): unknown[] =>
   CLUSTER_KEYS.map((key): unknown => pulumi.runtime.unwrapRpcSecret(config[key]) || null);
 
+/** Whether a preview does not know the provider's cluster yet, although the checks of the deployment will be able to read it. */
+export const isClusterUnknown = (provider: ProviderConfig | undefined): boolean =>
+  provider !== undefined && !provider["cluster"] && pulumi.containsUnknowns(clusterKeyValues(provider));
+
 /**
  * Returns the kubeconfig and context with which the checks reach a provider's cluster.
  * @throws Error with the reason if the checks cannot reach it
  */
 function clusterSettings(config: ProviderConfig): Settings["kubernetes"] {
+  if (isClusterUnknown(config)) throw new Error("the provider's cluster is not known before the deployment");
   const values = clusterKeyValues(config);
-  if (pulumi.containsUnknowns(values)) throw new Error("the provider's cluster is not known before the deployment");
   // The provider also accepts a kubeconfig as an object, which is how an EKS cluster outputs it.
   const texts = values.map((value) => (value === null || typeof value === "string" ? value : JSON.stringify(value)));
   const [kubeconfig = null, context = null, cluster, folder] = texts;

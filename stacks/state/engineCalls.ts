@@ -6,6 +6,7 @@
  * | `readStackOutputs` | reads the previous outputs like a StackReference, but leaves nothing in the state |
  * | `readStackResourceOutputs` | reads the records of the previous deployment (stacks/state/read.ts) |
  * | `getResource` | reads the configuration of a given provider, and shows whether a failure kept a resource from being applied |
+ * | `__inputs` of a Kubernetes object | shows what was applied, after the transforms of the calling program (stacks/objectList.ts) |
  * | `__protect` of a resource | shows whether a platform inherits `protect` from its parent |
  * | `rpcKeepAlive` | keeps a program running until a component has registered its children |
  * | `isKnown` of an Output | shows whether a deployment skipped a resource (stacks/state/write.ts) |
@@ -29,7 +30,7 @@ import structPb from "google-protobuf/google/protobuf/struct_pb.js";
  * the first release that lets a program check the CLI's version.
  */
 export const MIN_PULUMI_VERSION = "3.217.0";
-/** The newest Pulumi CLI that the engine tests have passed with. CI runs them with the one in `.pulumi.version`. */
+/** The newest tested release of the CLI and the SDK. test/endurance/newestPulumi.test.ts runs the engine tests with it. */
 export const TESTED_PULUMI_VERSION = "3.280.0";
 
 /** Matches the messages with which the SDK and the engine report an old version. */
@@ -101,9 +102,7 @@ export type ProviderConfig = Readonly<Record<string, unknown>>;
  * for which the SDK knows only the URN.
  */
 export async function readProviderConfig(provider: pulumi.ProviderResource): Promise<ProviderConfig> {
-  const { state = {} } = (await invokeEngine(GET_RESOURCE_TOKEN, { urn: await awaitUrn(provider) })) as {
-    state?: object;
-  };
+  const { state = {} } = await getResource(provider);
   const entries = Object.entries(state).filter(([key]) => !key.startsWith("__"));
   return Object.fromEntries(entries.map(([key, value]) => [key, pulumi.runtime.deserializeProperty(value, true)]));
 }
@@ -112,15 +111,47 @@ export async function readProviderConfig(provider: pulumi.ProviderResource): Pro
  * Whether the engine skipped a resource because one of its dependencies failed (`--continue-on-error`). The resource's
  * outputs do not show this: Pulumi 3.280 reports success to this SDK, and returns the outputs of a dry run.
  */
-export async function isSkippedAfterFailure(resource: pulumi.Resource): Promise<boolean> {
-  try {
-    await invokeEngine(GET_RESOURCE_TOKEN, { urn: await awaitUrn(resource) });
-    return false;
-  } catch (error) {
-    if (error instanceof Error && NO_SUCH_RESOURCE.test(error.message)) return true;
-    throw error;
+export const isSkippedAfterFailure = async (resource: pulumi.Resource): Promise<boolean> =>
+  (await findResource(resource)) === undefined;
+
+/** Returns a value that makes an Output unknown. It must be used only in a preview. */
+export const unknownValue = (): unknown => pulumi.runtime.deserializeProperty(pulumi.runtime.unknownValue, true);
+
+/**
+ * Reads the manifest that the Kubernetes provider has applied, and the `spec` that the API server has returned. Secret values
+ * are not marked.
+ * @returns undefined if the engine has skipped the object, or if a preview cannot know the manifest
+ * @throws RunError if the provider does not store the manifest
+ */
+export async function readAppliedObject(
+  object: pulumi.Resource,
+): Promise<{ manifest: unknown; live: unknown } | undefined> {
+  const { id, state = {} } = (await findResource(object)) ?? {};
+  if (state["__inputs"] === undefined) {
+    if (pulumi.runtime.isDryRun() || !id) return undefined;
+    throw new pulumi.RunError(
+      `repair.enabled: found no __inputs in the state of ${id}, expected the manifest that Pulumi's Kubernetes provider has applied; install a tested release of @pulumi/kubernetes (docs/supported-versions.md), or set repair.enabled=false`,
+    );
   }
+  const parse = (value: unknown): unknown =>
+    pulumi.runtime.unwrapRpcSecret(pulumi.runtime.deserializeProperty(value, true));
+  const manifest = parse(state["__inputs"]);
+  return pulumi.containsUnknowns(manifest) ? undefined : { manifest, live: { spec: parse(state["spec"] ?? null) } };
 }
+
+interface RegisteredResource {
+  readonly id?: string;
+  readonly state?: Readonly<Record<string, unknown>>;
+}
+
+const getResource = async (resource: pulumi.Resource): Promise<RegisteredResource> =>
+  (await invokeEngine(GET_RESOURCE_TOKEN, { urn: await awaitUrn(resource) })) as RegisteredResource;
+
+const findResource = (resource: pulumi.Resource): Promise<RegisteredResource | undefined> =>
+  getResource(resource).catch((error: unknown) => {
+    if (error instanceof Error && NO_SUCH_RESOURCE.test(error.message)) return undefined;
+    throw error;
+  });
 
 /** Resolves with the URN once the engine has registered the resource, and therefore all of its dependencies. */
 export const awaitUrn = ({ urn }: pulumi.Resource): Promise<string> =>

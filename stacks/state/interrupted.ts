@@ -141,16 +141,24 @@ export function forceFullUpdate(resumed: number): pulumi.ResourceTransformation 
   return ({ type, props, opts }) => {
     const kind = type.slice(type.lastIndexOf(":") + 1);
     if (resumed === 0 || !type.startsWith("kubernetes:") || NEVER_FORCED_KINDS.includes(kind)) return undefined;
-    const metadata = pulumi
-      .output(props["metadata"] as pulumi.Input<Metadata | undefined>)
-      .apply((current = {}) => resumedMetadata(kind, current, resumed));
+    const metadata = mapInput(props["metadata"] as pulumi.Input<Metadata | undefined>, (current = {}) =>
+      kind === "Job"
+        ? { ...current, name: mapInput(current.name, (name) => resumedMetadata(kind, { name }, resumed).name) }
+        : resumedMetadata(kind, current, resumed),
+    );
     if (!WORKLOAD_KINDS.includes(kind)) return { props: { ...props, metadata }, opts };
-    const spec = pulumi
-      .output(props["spec"] as pulumi.Input<WorkloadSpec>)
-      .apply((current) => resumedSpec(kind, current, resumed));
+    const spec = mapInput(props["spec"] as pulumi.Input<WorkloadSpec>, (current) =>
+      resumedSpec(kind, current, resumed),
+    );
     return { props: { ...props, metadata, spec }, opts };
   };
 }
+
+/** Keeps a plain value plain, because the transformations of a calling program run later and read it. */
+const mapInput = <T>(input: pulumi.Input<T>, change: (value: T) => unknown): unknown =>
+  pulumi.Output.isInstance<T>(input) || input instanceof Promise
+    ? pulumi.output(input).apply((value) => change(value as T))
+    : change(input as T);
 
 /** Returns an object's metadata as {@link forceFullUpdate} sends it. */
 export function resumedMetadata<M extends Metadata>(kind: string, metadata: M, resumed: number): M {

@@ -3,13 +3,14 @@ import * as pulumi from "@pulumi/pulumi";
 
 const imitatedEngines = new WeakSet<object>();
 
-/**
- * Returns the mocks' resource monitor, which each call of `setMocks` replaces, or undefined in a deployment. The class is
- * compared by name, because the user's program may have its own copy of the SDK.
- */
+/** The class is compared by name, because the user's program may have its own copy of the SDK. */
+export const hasMocks = (): boolean =>
+  pulumi.runtime.hasMonitor() && (pulumi.runtime.getMonitor() as object).constructor.name === "MockMonitor";
+
+/** Returns the mocks' resource monitor, which each call of `setMocks` replaces, or undefined in a deployment. */
 export function unitTestMonitor(): object | undefined {
-  const monitor: object | undefined = pulumi.runtime.hasMonitor() ? pulumi.runtime.getMonitor() : undefined;
-  return monitor?.constructor.name === "MockMonitor" && !imitatedEngines.has(monitor) ? monitor : undefined;
+  const monitor: object | undefined = hasMocks() ? pulumi.runtime.getMonitor() : undefined;
+  return monitor && !imitatedEngines.has(monitor) ? monitor : undefined;
 }
 
 export const isUnitTest = (): boolean => unitTestMonitor() !== undefined;

@@ -9011,40 +9011,12 @@ resources:
     parent: restore-objects
     provider: kubernetes
     dependsOn:
-      - backup-ahead-role
-      - backup-drill-role
-      - balance-role
-      - certificates-issued
-      - certificates-truststore-password
-      - clients-shop
-      - cluster
-      - ksqldb-volumes-role
-      - logins-admin-password
-      - logins-broker-password
-      - logins-controller-password
-      - logins-platform-archive-password
-      - logins-platform-backup-password
-      - logins-platform-connect-password
-      - logins-platform-drill-password
-      - logins-platform-exporter-password
-      - logins-platform-ksqldb-password
-      - logins-platform-mirror-maker-password
-      - logins-platform-schema-registry-password
-      - logins-platform-ui-password
-      - logins-verify-password
       - namespace
-      - preflight-rollout-role
-      - renewals-role
       - restore-objects-account
       - restore-objects-binding
       - restore-objects-role
       - restore-objects-shop-binding
       - restore-objects-shop-role
-      - schema-registry-password
-      - team-requests-role
-      - team-requests-shop-role
-      - users-team-key
-      - volumes-role
     additionalSecretOutputs:
       - data
       - stringData

@@ -6115,33 +6115,12 @@ resources:
     parent: restore-objects
     provider: kubernetes
     dependsOn:
-      - balance-role
-      - certificates-issued
-      - certificates-truststore-password
-      - clients-role
-      - clients-selfmonitor
-      - cluster
-      - ksqldb-volumes-role
-      - logins-admin-password
-      - logins-broker-password
-      - logins-controller-password
-      - logins-platform-connect-password
-      - logins-platform-exporter-password
-      - logins-platform-ksqldb-password
-      - logins-platform-schema-registry-password
-      - logins-platform-ui-password
-      - logins-verify-password
       - namespace
-      - preflight-rollout-role
-      - renewals-role
       - restore-objects-account
       - restore-objects-binding
       - restore-objects-role
       - restore-objects-selfmonitor-binding
       - restore-objects-selfmonitor-role
-      - schema-registry-password
-      - users-kafka-user-1
-      - volumes-role
     additionalSecretOutputs:
       - data
       - stringData
