@@ -12,8 +12,8 @@ export type KafkaDistribution = "apache" | "confluent";
 interface VersionLineEntry {
   /** The newest known patch release. Stacks on this line get it if they do not specify a release. */
   readonly newest: string;
-  /** Set if an upgrade to this line has not been tested on real pods yet. Such a line is never the default. */
-  readonly untried?: true;
+  /** Set until the line has a patch release. Such a line is supported, but it is never the default. */
+  readonly optIn?: true;
   /** The supported metadata stores. Kafka 4.0 removed ZooKeeper (KIP-896, KIP-500). */
   readonly coordination: readonly CoordinationMode[];
   /**
@@ -39,6 +39,8 @@ interface VersionLineEntry {
    * leader (KAFKA-19354).
    */
   readonly followsListedLeaders?: true;
+  /** Set if formatting writes the initial records into a snapshot at offset 0, even for a controller that is no voter. */
+  readonly bootstrapsFromSnapshot?: true;
   /**
    * Whether new clusters elect leaders from eligible leader replicas. Formatting then makes min ISR a cluster-wide
    * config (KIP-966).
@@ -136,7 +138,8 @@ const VERSION_TABLE = {
   "4.4": {
     ...FROM_4_0,
     newest: "4.4.0",
-    untried: true,
+    optIn: true,
+    bootstrapsFromSnapshot: true,
     metadataLevels: { "4.4-IV0": 31, "4.4-IV1": 32, "4.4-IV2": 33 },
     confluentPlatform: "8.4",
     dynamicQuorum: true,
@@ -188,12 +191,12 @@ export function requireKafkaVersionInfo(version: string): KafkaVersionInfo {
 }
 
 /**
- * Returns the release for a stack that specifies none. It is the newest tested release that supports the coordination
- * mode.
+ * Returns the release for a stack that specifies none. It is the newest release that supports the coordination mode and
+ * is not `optIn`.
  */
 export function defaultKafkaVersion(mode: CoordinationMode): string {
   const lines = KAFKA_VERSION_LINES.map(versionLineInfo);
-  const info = lines.findLast(({ untried, coordination }) => !untried && coordination.includes(mode));
+  const info = lines.findLast(({ optIn, coordination }) => !optIn && coordination.includes(mode));
   return (info ?? VERSION_TABLE["3.9"]).newest;
 }
 

@@ -8,6 +8,7 @@ import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { NODE_METRICS_CONFIG } from "../../kafka/metrics.ts";
 import { CONVERTED_KEYSTORES_DIR, NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
+import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { nodeLoggingConfig } from "../shared/logging.ts";
 import { memoize } from "../shared/memoize.ts";
@@ -45,6 +46,7 @@ export function nodeConfigFiles(args: KafkaNodeSetArgs): Record<string, string> 
       zookeeper,
       initialScramUsers,
       firstVoters,
+      bootstrapsFromSnapshot: requireKafkaVersionInfo(args.version).bootstrapsFromSnapshot,
       tokens,
       convertedKeystores: args.listenerCertificates?.some(({ source }) => source === "secret")
         ? CONVERTED_KEYSTORES_DIR

@@ -1,15 +1,19 @@
 /**
- * The tool scripts that the official image has in /opt/kafka/bin. `before4` is the main class before Kafka 4, if it
- * differs. `since` is the first release that has the script.
+ * The tool scripts that the official image has in /opt/kafka/bin. `before` is the release that moved the main
+ * class, with the class of earlier releases. `since` is the first release that has the script.
  */
-const launchers: { script: string; main: string; before4?: string; since?: string }[] = [
+const launchers: { script: string; main: string; before?: [release: string, main: string]; since?: string }[] = [
   { script: "kafka-storage.sh", main: "kafka.tools.StorageTool" },
   { script: "kafka-topics.sh", main: "org.apache.kafka.tools.TopicCommand" },
-  { script: "kafka-configs.sh", main: "kafka.admin.ConfigCommand" },
+  {
+    script: "kafka-configs.sh",
+    main: "org.apache.kafka.tools.ConfigCommand",
+    before: ["4.4", "kafka.admin.ConfigCommand"],
+  },
   {
     script: "kafka-console-producer.sh",
     main: "org.apache.kafka.tools.ConsoleProducer",
-    before4: "kafka.tools.ConsoleProducer",
+    before: ["4.0", "kafka.tools.ConsoleProducer"],
   },
   { script: "kafka-console-consumer.sh", main: "org.apache.kafka.tools.consumer.ConsoleConsumer" },
   {
@@ -21,11 +25,11 @@ const launchers: { script: string; main: string; before4?: string; since?: strin
   { script: "kafka-share-groups.sh", main: "org.apache.kafka.tools.consumer.group.ShareGroupCommand", since: "4.1" },
   { script: "kafka-streams-groups.sh", main: "org.apache.kafka.tools.streams.StreamsGroupCommand", since: "4.1" },
   { script: "kafka-metadata-quorum.sh", main: "org.apache.kafka.tools.MetadataQuorumCommand" },
-  { script: "kafka-acls.sh", main: "org.apache.kafka.tools.AclCommand", before4: "kafka.admin.AclCommand" },
+  { script: "kafka-acls.sh", main: "org.apache.kafka.tools.AclCommand", before: ["4.0", "kafka.admin.AclCommand"] },
   {
     script: "kafka-broker-api-versions.sh",
     main: "org.apache.kafka.tools.BrokerApiVersionsCommand",
-    before4: "kafka.admin.BrokerApiVersionsCommand",
+    before: ["4.0", "kafka.admin.BrokerApiVersionsCommand"],
   },
   { script: "kafka-get-offsets.sh", main: "org.apache.kafka.tools.GetOffsetShell" },
   { script: "kafka-reassign-partitions.sh", main: "org.apache.kafka.tools.reassign.ReassignPartitionsCommand" },
@@ -35,7 +39,7 @@ const launchers: { script: string; main: string; before4?: string; since?: strin
   {
     script: "kafka-dump-log.sh",
     main: "org.apache.kafka.tools.DumpLogSegments",
-    before4: "kafka.tools.DumpLogSegments",
+    before: ["4.0", "kafka.tools.DumpLogSegments"],
   },
   { script: "kafka-transactions.sh", main: "org.apache.kafka.tools.TransactionsCommand" },
   { script: "kafka-features.sh", main: "org.apache.kafka.tools.FeatureCommand" },
@@ -123,7 +127,8 @@ const log4j2 = (level: string, target: string): string => `Configuration:
  * logging configuration in `config`. Servers log to standard output, and tools log their warnings to standard error.
  */
 export function kafkaInstallationFiles(version: string): Record<string, string> {
-  const before4 = version.startsWith("3.");
+  const isBefore = (release: string): boolean => version.localeCompare(release, "en", { numeric: true }) < 0;
+  const before4 = isBefore("4.0");
   const logging = before4 ? "log4j.configuration=file:@log4j.properties" : "log4j2.configurationFile=@log4j2.yaml";
   const logFile = logging.slice(logging.indexOf("@") + 1);
   const logConfig = before4
@@ -141,9 +146,9 @@ export function kafkaInstallationFiles(version: string): Record<string, string> 
     [`config/${logFile}`]: logConfig[0] ?? "",
     [`config/tools-${logFile}`]: logConfig[1] ?? "",
   };
-  for (const { script, main, before4: mainBefore4, since } of launchers) {
-    if (since !== undefined && version.localeCompare(since, "en", { numeric: true }) < 0) continue;
-    files[`bin/${script}`] = toolScript(before4 && mainBefore4 !== undefined ? mainBefore4 : main, heaps[script]);
+  for (const { script, main, before, since } of launchers) {
+    if (since !== undefined && isBefore(since)) continue;
+    files[`bin/${script}`] = toolScript(before && isBefore(before[0]) ? before[1] : main, heaps[script]);
   }
   if (before4) {
     const main = "org.apache.zookeeper.server.quorum.QuorumPeerMain";

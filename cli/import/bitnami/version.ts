@@ -26,7 +26,7 @@ export function chooseKafkaVersion({ values, major, isLegacy, changes }: Chart, 
   }
   const isBeforeKafka4 = line === undefined ? (major ?? 0) < KAFKA_4_MAJOR : Number.parseInt(line, 10) < 4;
   const closest = findKafkaVersionInfo(`${isBeforeKafka4 ? KAFKA_VERSION_LINES[0] : (line ?? "4.0")}.0`);
-  const version = needsNewest || !closest || closest.untried ? newest : closest.newest;
+  const version = needsNewest || !closest || closest.optIn ? newest : closest.newest;
   const hint = version === newest ? "" : `; remove kafka.version to get ${newest}`;
   changes.push(`Apache's image of Kafka ${version} instead of Bitnami's image of ${tagged ?? `chart ${major}`}${hint}`);
   return { version: version === newest ? undefined : version, isBeforeKafka4 };

@@ -53,6 +53,8 @@ export interface InitScriptInput {
   readonly initialScramUsers?: Readonly<Record<string, string>> | undefined;
   /** The initial voters of a dynamic quorum. Unset if the quorum is static or this node is not a voter. */
   readonly firstVoters?: readonly QuorumVoter[] | undefined;
+  /** Whether the Kafka release writes a snapshot at offset 0 for every controller. Defaults to false. */
+  readonly bootstrapsFromSnapshot?: boolean | undefined;
   /** The node's coordination mode. Defaults to `kraft`. */
   readonly node?: NodeCoordinationMode;
   /** How the node connects to ZooKeeper, if it uses it. */
@@ -108,6 +110,8 @@ export const kafkaInitScript = memoizeByValue((input: InitScriptInput): string =
     QUORUM: firstVoters && "quorum",
     VOTER_ID: firstVoters?.map(({ id }) => id),
     VOTER_ADDRESS: firstVoters?.map(({ host, port }) => `${host}:${port}`),
+    // The snapshots that show that a controller has metadata. The name of the one at offset 0 consists of zeros.
+    SNAPSHOTS: input.bootstrapsFromSnapshot ? "*[1-9]*.checkpoint" : "*.checkpoint",
     MAY_BE_EMPTY: EMPTY_VOLUME_ALLOWED_MARKER,
     USER: users.map(([user]) => user),
     PASSWORD_FILE: users.map(([, file]) => file),

@@ -64,7 +64,7 @@ const invalidAclFindings = ({ name, user }: NamedUser, version: string): RuleFin
     }
     if (acl.host !== "*" && isIP(acl.host) === 0) {
       const expected =
-        "an IP address as the host, or no host to match any, because Kafka compares hosts as text and does not resolve names";
+        "an IP address as the host, or no host to match any, because Kafka does not resolve names, and the platform does not support ranges";
       return [{ ...location, expected, remedy: "write a separate entry for each address" }];
     }
     if (acl.pattern === "prefixed" && acl.name.includes("*")) {

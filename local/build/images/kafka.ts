@@ -35,16 +35,20 @@ const loggingJars = (version: string): MavenArtifact[] =>
         ["org.apache.logging.log4j", "log4j-core", "2.25.4"],
       ];
 
-const kafkaArtifacts = (version: string): MavenArtifact[] => [
-  ["org.apache.kafka", "kafka_2.13", version],
-  ["org.apache.kafka", "kafka-tools", version],
-  ["org.apache.kafka", "connect-runtime", version],
-  ["org.apache.kafka", "connect-mirror", version],
-  ...loggingJars(version),
-  // A mirror may lack the newest releases of this rarely requested jar, and an earlier one of the same major version works
-  // too. It comes last, so that its dependencies do not decide the versions of the other jars.
-  ["org.apache.kafka", "connect-basic-auth-extension", `[${version.startsWith("3.") ? "3.9.0" : "4.0.0"},${version}]`],
-];
+function kafkaArtifacts(version: string): MavenArtifact[] {
+  // A mirror may lack the newest releases of a rarely requested jar, and an earlier one of the same major version works too.
+  // Such jars come last, so that their dependencies do not decide the versions of the other jars.
+  const newestAvailable = `[${version.startsWith("3.") ? "3.9.0" : "4.0.0"},${version}]`;
+  return [
+    ["org.apache.kafka", "kafka_2.13", version],
+    ["org.apache.kafka", "kafka-tools", version],
+    ["org.apache.kafka", "connect-runtime", version],
+    // The tests of MirrorMaker 2 need the exact release.
+    ["org.apache.kafka", "connect-mirror", EMBEDDED_VERSIONS.kafka.includes(version) ? version : newestAvailable],
+    ...loggingJars(version),
+    ["org.apache.kafka", "connect-basic-auth-extension", newestAvailable],
+  ];
+}
 
 /** Builds the counterpart of `apache/kafka`. Maven downloads the jars while the root is being built. */
 export async function buildKafkaImage(context: ImageBuildContext, version: string): Promise<ContainerImage> {

@@ -49,9 +49,9 @@ describe("kafka versions", () => {
     assert.throws(() => requireKafkaVersionInfo("3.6.1"), /kafka\.version: found "3\.6\.1".*3\.9\.2.*4\.3\.2/);
   });
 
-  it("default to the newest release that supports the mode and has a tested upgrade", () => {
+  it("default to the newest release that supports the mode and has a patch release", () => {
     assert.equal(defaultKafkaVersion("kraft"), "4.3.2");
-    assert.ok(requireKafkaVersionInfo("4.4.0").untried);
+    assert.ok(requireKafkaVersionInfo("4.4.0").optIn);
     assert.equal(defaultKafkaVersion("zookeeper"), "3.9.2");
   });
 

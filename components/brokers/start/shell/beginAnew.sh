@@ -8,7 +8,7 @@ if [ -s '__VOTED__' ] && ! grep -qv ' __MAY_BE_EMPTY__$' '__VOTED__'; then
 fi
 log='__METADATA__/__cluster_metadata-0'
 if [ "$begins" = "$pod" ] && [ -f '__METADATA__/meta.properties' ] && [ ! -s "$log/00000000000000000000.log" ] &&
-  [ -z "$(find "$log" -name '*.checkpoint' 2>/dev/null)" ]; then
+  [ -z "$(find "$log" -name '__SNAPSHOTS__' 2>/dev/null)" ]; then
   true > "$unfinished" || refuse "cannot write to __DATA__: check the volume and the pod's fsGroup"
   rm -rf '__METADATA__'
 fi
