@@ -48,6 +48,9 @@ clouds/newCluster:
   class: rotation
   folders: [deploy/engine/context, cli/backup, stacks/ownership]
   last: {passed: 2, seconds: 183, date: 2027-01-03, commit: 3f954fc1}
+clouds/ownProgram:
+  class: rotation
+  folders: [stacks/embedding, stacks/objectList.ts, stacks/provider.ts, stacks/state/engineCalls.ts]
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
@@ -71,6 +74,9 @@ clouds/routes:
   class: rotation
   folders: [components/externalAccess, components/repair, deploy/cluster, stacks/clusterCheck]
   last: {passed: 8, seconds: 181, date: 2027-01-02, commit: "403812b6"}
+clouds/s3State:
+  class: rotation
+  folders: [deploy/engine/killed, deploy/stateBackend.ts]
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/statefulSet.ts, components/shared/statefulSets.ts]
@@ -457,6 +463,8 @@ endurance/networkChecks:
   class: rotation
   folders: [components/networkPolicies, components/verify]
   last: {passed: 3, seconds: 204, date: 2027-01-01, commit: 6ac12ba0}
+endurance/newestPulumi:
+  class: release
 endurance/nextRelease:
   class: rotation
   folders: [cli/release]
@@ -465,6 +473,8 @@ endurance/nextSteps:
   class: rotation
   folders: [deploy/steps]
   last: {passed: 1, seconds: 472, date: 2027-01-01, commit: 0eb1a956}
+endurance/oldestPulumi:
+  class: release
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
@@ -473,6 +483,8 @@ endurance/operatorCalls:
   class: rotation
   folders: [cli/gitops, deploy/gitops, deploy/engine/killed]
   last: {passed: 3, seconds: 571, date: 2027-01-03, commit: 8cfe832b}
+endurance/ownProgram:
+  class: release
 endurance/passwords:
   class: rotation
   folders: [components/users]
@@ -619,6 +631,8 @@ endurance/twoPlatforms:
 endurance/upgrade:
   class: release
   last: {passed: 10, seconds: 1389, date: 2027-01-02, commit: "7443c870"}
+endurance/upgradeToNewest:
+  class: release
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]

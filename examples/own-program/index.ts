@@ -14,15 +14,18 @@ const kafka = new KafkaPlatform(
     environment: "dev",
     namespace: { name: "shop-kafka" },
     kafka: { replicas: 1 },
+    security: { mode: "scram-tls" },
     topics: { items: { orders: { partitions: 6, retention: "7d" } } },
-    // This namespace gets the ConfigMap kafka-client, and its pods may connect.
+    users: { items: { app: { roles: [{ role: "producer", topics: ["orders"] }] } } },
+    // This namespace gets the ConfigMap kafka-client and the Secret kafka-client-app, and its pods may connect.
     clients: { namespaces: { shop: { create: true } } },
   },
   { providers: [cluster] },
 );
 
 const produce =
-  "/opt/kafka/bin/kafka-console-producer.sh --bootstrap-server $KAFKA_BOOTSTRAP_SERVERS --topic orders --sync";
+  "/opt/kafka/bin/kafka-console-producer.sh --bootstrap-server $KAFKA_BOOTSTRAP_SERVERS --topic orders --sync" +
+  " --command-config /kafka/client.properties";
 new k8s.batch.v1.Job(
   "first-order",
   {
@@ -37,8 +40,10 @@ new k8s.batch.v1.Job(
               image: "docker.io/apache/kafka:4.3.2",
               command: ["sh", "-c", `echo "one coffee" | ${produce}`],
               envFrom: [{ configMapRef: { name: "kafka-client" } }],
+              volumeMounts: [{ name: "kafka", mountPath: "/kafka", readOnly: true }],
             },
           ],
+          volumes: [{ name: "kafka", secret: { secretName: "kafka-client-app" } }],
         },
       },
     },

@@ -17,6 +17,7 @@ export interface S3Server {
   readonly keys: string;
   /** The same access keys, as the data of a Secret. */
   readonly secret: Readonly<Record<string, string>>;
+  put(key: string, body: string): Promise<void>;
   stop(): Promise<void>;
 }
 
@@ -53,6 +54,10 @@ export async function startS3Server(bucket: string, host = "127.0.0.1"): Promise
     bucket,
     keys,
     secret: KEYS,
+    put: async (key, body) => {
+      const answer = await client.fetch(`${endpoint}/${bucket}/${key}`, { method: "PUT", body });
+      if (!answer.ok) throw new Error(await answer.text());
+    },
     stop: async () => {
       server.kill();
       await once(server, "exit");
