@@ -12,18 +12,17 @@ import {
   KAFKA_VERSION_LINES,
   requireKafkaVersionInfo,
 } from "../../kafka/versions.ts";
-import { EMBEDDED_VERSIONS } from "../../local/versions.ts";
+import { EMBEDDED_VERSIONS, pulumiSdkVersion } from "../../local/versions.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { MIN_PULUMI_VERSION, TESTED_PULUMI_VERSION } from "../../stacks/state/engineCalls.ts";
 import { renderMarkdownTable } from "./table.ts";
 
 function renderOverviewTable(): string {
-  const defaultLine = requireKafkaVersionInfo(defaultKafkaVersion("kraft")).line;
   const oldestNodeJs = manifest.engines.node.replace(">=", "");
   return renderMarkdownTable(
     ["Software", "Supported versions"],
     [
-      ["[Kafka](#kafka)", `${KAFKA_VERSION_LINES[0]} to ${defaultLine}`],
+      ["[Kafka](#kafka)", `${KAFKA_VERSION_LINES[0]} to ${KAFKA_VERSION_LINES.at(-1)}`],
       ["[Kubernetes](#kubernetes)", "1.29 or later"],
       ["[Pulumi CLI](#pulumi)", `${MIN_PULUMI_VERSION.replace(/\.0$/, "")} or later`],
       [
@@ -37,11 +36,11 @@ function renderOverviewTable(): string {
 
 function renderKafkaTable(): string {
   const rows = KAFKA_VERSION_LINES.map((line) => {
-    const { newest, untried, coordination, dynamicQuorum, shareGroups, metadataVersion } = requireKafkaVersionInfo(
+    const { newest, optIn, coordination, dynamicQuorum, shareGroups, metadataVersion } = requireKafkaVersionInfo(
       `${line}.0`,
     );
-    const status = untried
-      ? "Not tested yet"
+    const status = optIn
+      ? "Supported, but not the default"
       : newest === defaultKafkaVersion("kraft")
         ? "Default"
         : newest === defaultKafkaVersion("zookeeper")
@@ -56,18 +55,24 @@ function renderKafkaTable(): string {
   );
 }
 
-const renderPulumiTable = (): string =>
-  renderMarkdownTable(
-    ["Software", "Version"],
+function renderPulumiTable(): string {
+  const peerRow = (label: string, name: "pulumi" | "kubernetes" | "random") => [
+    label,
+    manifest.peerDependencies[`@pulumi/${name}`].replace("^", ""),
+    pulumiSdkVersion(name),
+  ];
+  const aws = manifest.dependencies["@pulumi/aws"];
+  return renderMarkdownTable(
+    ["Software", "Oldest supported", "Newest tested"],
     [
-      ["Oldest supported Pulumi CLI", MIN_PULUMI_VERSION],
-      ["Newest tested Pulumi CLI", TESTED_PULUMI_VERSION],
-      ["Pulumi SDK for Node.js", manifest.dependencies["@pulumi/pulumi"]],
-      ["Plugin `kubernetes`", manifest.dependencies["@pulumi/kubernetes"]],
-      ["Plugin `random`", manifest.dependencies["@pulumi/random"]],
-      ["Plugin `aws`, if the stack creates a bucket or a role on AWS", manifest.dependencies["@pulumi/aws"]],
+      ["Pulumi CLI", MIN_PULUMI_VERSION, TESTED_PULUMI_VERSION],
+      peerRow("`@pulumi/pulumi`", "pulumi"),
+      peerRow("`@pulumi/kubernetes` and its plugin", "kubernetes"),
+      peerRow("`@pulumi/random` and its plugin", "random"),
+      ["Plugin `aws`, if the stack creates a bucket or a role on AWS", aws, aws],
     ],
   );
+}
 
 const renderCertManagerTable = (): string =>
   renderMarkdownTable(
