@@ -1,6 +1,6 @@
 /**
  * Pairs each topic key with the broker keys that set its default. Kafka does not recognize a topic key in the broker
- * configuration, or the reverse. The pairs come from `ServerTopicConfigSynonyms` in Kafka 3.9 to 4.3.
+ * configuration, or the reverse. The pairs come from `ServerTopicConfigSynonyms` in Kafka 3.9 to 4.4.
  */
 const SYNONYMS: readonly (readonly [topic: string, ...broker: string[]])[] = [
   ["cleanup.policy", "log.cleanup.policy"],
@@ -21,6 +21,8 @@ const SYNONYMS: readonly (readonly [topic: string, ...broker: string[]])[] = [
   ["min.cleanable.dirty.ratio", "log.cleaner.min.cleanable.ratio"],
   ["min.compaction.lag.ms", "log.cleaner.min.compaction.lag.ms"],
   ["preallocate", "log.preallocate"],
+  ["remote.copy.lag.bytes", "log.remote.copy.lag.bytes"],
+  ["remote.copy.lag.ms", "log.remote.copy.lag.ms"],
   ["retention.bytes", "log.retention.bytes"],
   ["retention.ms", "log.retention.ms", "log.retention.minutes", "log.retention.hours"],
   ["segment.bytes", "log.segment.bytes"],

@@ -1,7 +1,7 @@
 /**
  * A pair of broker keys in which the first must not exceed the second, or the broker does not start. Each key comes
  * with its default, because either may be unset. The pairs come from `KafkaConfig.validateValues`, `LogConfig`,
- * `GroupCoordinatorConfig` and `ShareGroupConfig` in Kafka 3.9 to 4.3.
+ * `GroupCoordinatorConfig` and `ShareGroupConfig` in Kafka 3.9 to 4.4.
  */
 type KeyOrdering = readonly [lower: string, number, upper: string, number];
 
@@ -38,6 +38,8 @@ export const ORDERED_BROKER_KEY_PAIRS: readonly KeyOrdering[] = [
   ]),
   ["group.share.max.size", 200, "group.share.max.share.sessions", 2_000],
   ["group.streams.num.standby.replicas", 0, "group.streams.max.standby.replicas", 2],
+  ["group.streams.num.warmup.replicas", 2, "group.streams.max.warmup.replicas", 20],
+  ["group.streams.min.task.offset.interval.ms", 15_000, "group.streams.task.offset.interval.ms", 60_000],
   ["log.cleaner.min.compaction.lag.ms", 0, "log.cleaner.max.compaction.lag.ms", Number.POSITIVE_INFINITY],
   ["replica.fetch.wait.max.ms", 500, "replica.socket.timeout.ms", 30_000],
   ["replica.fetch.wait.max.ms", 500, "replica.lag.time.max.ms", 30_000],

@@ -18,7 +18,7 @@ import { ALWAYS_ERROR, ALWAYS_WARNING, listNonAbsentTopics, type SettingsRule } 
 import type { Settings } from "../../settings.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
-import { localRetentionFindings } from "./tieredStorage.ts";
+import { copyLagFindings, localRetentionFindings } from "./tieredStorage.ts";
 
 interface Conflict {
   /** The conflicting keys. The finding reports the first key that the user has set. */
@@ -132,6 +132,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
         }),
       ...topicConflicts(settings),
       ...localRetentionFindings(settings),
+      ...copyLagFindings(settings),
     ],
   },
   {

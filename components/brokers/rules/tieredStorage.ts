@@ -30,21 +30,26 @@ const configPath = (name: string, key: string): string => formatSettingPath(["to
 const hasRemoteStorage = ({ kafka }: Settings): boolean => parseKafkaBoolean(kafka.config[TIERED_STORAGE_KEYS.system]);
 
 /**
- * The local retention keys, each with the total retention that bounds it. The topic key is the broker key without the
- * `log.` prefix.
+ * The local retention keys, each with the total retention that bounds it and the copy lag that it bounds. The topic key
+ * is the broker key without the `log.` prefix.
  */
 const LOCAL_RETENTION_KEYS = [
-  { key: "log.local.retention.ms", of: "retention.ms", setting: "retention" },
-  { key: "log.local.retention.bytes", of: "retention.bytes", setting: "retentionBytes" },
+  { key: "log.local.retention.ms", of: "retention.ms", setting: "retention", lag: "remote.copy.lag.ms" },
+  { key: "log.local.retention.bytes", of: "retention.bytes", setting: "retentionBytes", lag: "remote.copy.lag.bytes" },
 ] as const;
+
+const totalRetention = ({ kafka: { retention, retentionBytes } }: Settings) => ({
+  retention,
+  retentionBytes: retentionBytes === "unlimited" ? -1 : sizeInBytes(retentionBytes),
+});
 
 /**
  * Finds local retention that exceeds the total retention. Brokers exit on such a value, and Kafka rejects such topics.
  */
 export function localRetentionFindings(settings: Settings): RuleFinding[] {
   if (!hasRemoteStorage(settings)) return [];
-  const { config, retention, retentionBytes } = settings.kafka;
-  const total = { retention, retentionBytes: retentionBytes === "unlimited" ? -1 : sizeInBytes(retentionBytes) };
+  const { config } = settings.kafka;
+  const total = totalRetention(settings);
   const isOver = (local: number, limit: number) =>
     limit >= 0 && local !== FULL_LOCAL_RETENTION && (local < 0 || local > limit);
   const finding = (path: string, value: string | undefined, limit: number, limited: string): RuleFinding => ({
@@ -70,6 +75,23 @@ export function localRetentionFindings(settings: Settings): RuleFinding[] {
         finding(configPath(name, topicKey), local, limit, topicSettingPath(name, setting)),
       );
   });
+}
+
+/** Finds tiered topics that delay their copies for longer than their local retention (KIP-1241). Kafka rejects them. */
+export function copyLagFindings(settings: Settings): RuleFinding[] {
+  const { config } = settings.kafka;
+  const tieredTopics = listNonAbsentTopics(settings).filter(isTieredTopic);
+  return tieredTopics.flatMap(({ name, config: own }) =>
+    LOCAL_RETENTION_KEYS.flatMap(({ key, of, setting, lag }) => {
+      const local = Number(own[key.slice("log.".length)] ?? config[key] ?? FULL_LOCAL_RETENTION);
+      const limit = local === FULL_LOCAL_RETENTION ? Number(own[of] ?? totalRetention(settings)[setting]) : local;
+      const value = own[lag] ?? config[`log.${lag}`];
+      if (limit < 0 || Number(value ?? 0) <= limit) return [];
+      const path = configPath(name, lag);
+      const expected = `at most ${limit} (the topic's local retention)`;
+      return [{ path, found: formatRedacted(value), expected, remedy: `set ${path}=${limit}` }];
+    }),
+  );
 }
 
 export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [

@@ -116,6 +116,18 @@ export const KAFKA_KEYS: CasesByRule = {
       at: `kafka.config["${Object.keys(bad)[0] ?? ""}"]`,
       says,
     })),
+    ...(
+      [
+        ["group.streams.num.warmup.replicas", 21, 20],
+        ["group.streams.task.offset.interval.ms", 14_999, 15_000],
+      ] as const
+    ).map(([key, bad, limit]) => ({
+      what: `${key} beyond its limit in Kafka 4.4`,
+      bad: kafka({ version: "4.4.0", config: { [key]: bad } }),
+      good: kafka({ version: "4.4.0", config: { [key]: limit } }),
+      at: `kafka.config["${key}"]`,
+      says: `(${limit})`,
+    })),
     {
       what: "a value above a limit that only newer Kafka versions have",
       bad: kafka({ config: { "group.share.partition.max.record.locks": 5000 } }),

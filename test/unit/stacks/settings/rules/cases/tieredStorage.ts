@@ -90,6 +90,8 @@ export const TIERED_STORAGE: CasesByRule = {
 };
 
 /** The cases of `property-over-another` that compare local retention with total retention, on brokers and topics. */
+const on44 = (input: SettingsInput): SettingsInput => ({ ...input, kafka: { ...input.kafka, version: "4.4.0" } });
+
 export const LOCAL_RETENTION: CasesByRule[string] = [
   {
     what: "a local retention above the total retention",
@@ -117,6 +119,26 @@ export const LOCAL_RETENTION: CasesByRule[string] = [
     bad: { ...brokers({ "log.local.retention.ms": 7_200_000 }), ...topics({ a: { retention: "1h", config: TIERED } }) },
     good: { ...brokers({ "log.local.retention.ms": 7_200_000 }), ...topics({ a: { retention: "1h" } }) },
     at: 'topics.items.a.config["local.retention.ms"]',
+    says: "at most 3600000",
+  },
+  {
+    what: "a copy lag above the local retention",
+    bad: on44(topic({ ...TIERED, "local.retention.ms": 3_600_000, "remote.copy.lag.ms": 3_600_001 })),
+    good: on44(topic({ ...TIERED, "local.retention.ms": 3_600_000, "remote.copy.lag.ms": 3_600_000 })),
+    at: 'topics.items.a.config["remote.copy.lag.ms"]',
+    says: "at most 3600000",
+  },
+  {
+    what: "a copy lag of the brokers above the total retention of a topic without a local retention",
+    bad: on44({
+      ...brokers({ "log.remote.copy.lag.ms": 7_200_000 }),
+      ...topics({ a: { retention: "1h", config: TIERED } }),
+    }),
+    good: on44({
+      ...brokers({ "log.remote.copy.lag.ms": 7_200_000 }),
+      ...topics({ a: { retention: "2h", config: TIERED } }),
+    }),
+    at: 'topics.items.a.config["remote.copy.lag.ms"]',
     says: "at most 3600000",
   },
 ];
