@@ -7,6 +7,7 @@ import { runNpm } from "../../cli/release/run.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
 import { Pods, pollUntil } from "../support/cluster/kube.ts";
 import { trackStoppedPods } from "../support/cluster/restarts.ts";
+import { allowLeaseDeletion } from "../support/engine/leaseDeletion.ts";
 import { OwnProject } from "../support/engine/ownProject.ts";
 import { checkOutRelease } from "../support/engine/released.ts";
 import { projectPath } from "../support/paths.ts";
@@ -76,7 +77,9 @@ describe("the example of a user's own program", function () {
     } finally {
       release.remove();
     }
-    await project.shell(`cp "${projectPath("examples", "own-program")}"/* .; pulumi stack init dev; pulumi up --yes`);
+    const revoke = await allowLeaseDeletion(kubeconfig);
+    const deploy = `cp "${projectPath("examples", "own-program")}"/* .; pulumi stack init dev; pulumi up --yes`;
+    await project.shell(deploy).finally(revoke);
     const listStopped = await trackStoppedPods(new Pods(kubeconfig, "shop-kafka"));
 
     async function update(packages: string): Promise<void> {

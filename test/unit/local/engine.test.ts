@@ -89,7 +89,7 @@ describe("local engine: choosing between installed and built Pulumi binaries", (
     assert.equal(engine.pulumiOrigin, "built");
     assert.equal(engine.languageHost.origin, "built");
     assert.deepEqual([engine.providers.kubernetes.origin, engine.providers.random.origin], ["built", "stand-in"]);
-    assert.match(engine.describe().join("\n"), /pulumi: built from its Go module v3\.230\.0/);
+    assert.match(engine.describe().join("\n"), /pulumi: built from its Go module v3\.280\.0/);
     assert.match(engine.describe().join("\n"), /pulumi plugin install resource random \d/);
   });
 

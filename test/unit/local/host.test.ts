@@ -18,8 +18,8 @@ describe("local host: the requirements of the embedded cluster", () => {
     ["another release of Debian", { distribution: "debian 13" }, /This is debian 13, not Debian 12/],
     ["another processor", { arch: "arm64" }, /The processor is arm64, not x64/],
     ["a user that is not root", { uid: 1000 }, /this is user id 1000\. Run the command with sudo/],
-    ["no Go", { go: undefined }, /no `go` on PATH\. Install Go 1\.25 or later/],
-    ["an old Go", { go: "1.9.7" }, /The `go` on PATH is 1\.9\.7\. Install Go 1\.25 or later/],
+    ["no Go", { go: undefined }, /no `go` on PATH\. Install Go 1\.26\.6 or later/],
+    ["an old Go", { go: "1.9.7" }, /The `go` on PATH is 1\.9\.7\. Install Go 1\.26\.6 or later/],
   ];
   for (const [what, change, says] of cases) {
     it(`are not met with ${what}, and the error suggests using another cluster`, () => {

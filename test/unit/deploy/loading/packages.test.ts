@@ -21,8 +21,7 @@ describe("the packages that a process loads", function () {
   for (const [name, args, expected] of [
     ["--help", ["deploy/command.mjs", "up", "--help"], ["commander"]],
     ["check", CHECK, ["avsc", "commander", "yaml", "zod"]],
-    // Pulumi's SDK loads socks through one of its dependencies.
-    ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "commander", "fflate", "socks", "yaml", "zod"]],
+    ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "commander", "fflate", "yaml", "zod"]],
     [
       "the program's Kubernetes client",
       script('await import("./stacks/apiServer/client.ts");'),
