@@ -20,6 +20,7 @@ import { formatRedacted, type RuleFinding } from "../shared/settings/problem.ts"
 import { findArchiveProblems } from "./archives.ts";
 import { findCredentialProblems, tieredBucketLocation } from "./bucketAccess.ts";
 import { findPluginConflicts } from "./pluginConflicts.ts";
+import { PLUGIN_RELEASE_RULE } from "./pluginRelease.ts";
 import { managedTieredProperties } from "./properties.ts";
 import { hasTieredStore } from "./settings.ts";
 import { TIERED_TOPIC_RULES } from "./topicRules.ts";
@@ -158,6 +159,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
       ),
     ),
   },
+  PLUGIN_RELEASE_RULE,
   {
     id: "tiered-heap-too-small",
     severity: WARN_IN_DEV_ERROR_IN_PROD,

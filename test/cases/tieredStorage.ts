@@ -30,6 +30,10 @@ export const KEY_MOUNT = keyMount("tiered-encryption");
 
 const stack = (more: JsonObject = {}): JsonObject => deepMergeSettings({ tieredStorage: STORE }, more);
 const store = (own: JsonObject): JsonObject => ({ tieredStorage: { ...STORE, ...own } });
+const onKafka44 = (release: string): JsonObject => ({
+  ...store({ plugin: { archives: archivesOf(`core-${release}`, `s3-${release}`) } }),
+  kafka: { version: "4.4.0" },
+});
 const orders = (topic: JsonObject): JsonObject => stack({ topics: { items: { orders: topic } } });
 const production = (own: JsonObject): JsonObject => ({ ...own, preset: "none", environment: "prod" });
 const refused = (what: string, bad: JsonObject, path: string, says: string, good = stack()): RuleCase => ({
@@ -84,6 +88,15 @@ export const cases: ComponentCases = {
       ),
     ],
     "tiered-release": [refused("Kafka 4.3.1", stack({ kafka: { version: "4.3.1" } }), "kafka.version", "4.3.2")],
+    "tiered-plugin-too-old": [
+      refused(
+        "an image of an unknown release with Kafka 4.4",
+        stack({ kafka: { version: "4.4.0" } }),
+        "kafka.version",
+        "kafka.version=4.3.2",
+      ),
+      refused("release 1.1.1 with Kafka 4.4", onKafka44("1.1.1"), "kafka.version", "release 1.1.1", onKafka44("1.2.0")),
+    ],
     "tiered-heap-too-small": [
       refused("a small heap", stack({ kafka: { heap: "400m" } }), "kafka.heap", "heap=512m"),
       refused(

@@ -1,0 +1,36 @@
+/** Checks that the release of Aiven's plugin can run on the stack's Kafka release. */
+import { findKafkaVersionInfo, requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { ALWAYS_ERROR, type SettingsRule } from "../rule.ts";
+import type { Settings } from "../settings.ts";
+import { pluginRelease } from "./archives.ts";
+import { readPluginConfig } from "./pluginConfig.ts";
+
+/** Kafka 4.4 has moved `ByteBufferInputStream` to another package, and the plugin uses that class up to this release. */
+const INCOMPATIBLE = { kafkaFrom: "4.4", pluginUpTo: "1.1.1" } as const;
+
+const compareReleases = (a: string, b: string): number => a.localeCompare(b, "en", { numeric: true });
+
+const needsNewerPlugin = ({ kafka: { version, config } }: Settings): boolean =>
+  readPluginConfig(config) !== undefined &&
+  findKafkaVersionInfo(version) !== undefined &&
+  compareReleases(version, INCOMPATIBLE.kafkaFrom) >= 0;
+
+export const PLUGIN_RELEASE_RULE: SettingsRule = {
+  id: "tiered-plugin-too-old",
+  severity: ALWAYS_ERROR,
+  overridable: true,
+  summary: `With Kafka ${INCOMPATIBLE.kafkaFrom} or later, the tiered storage plugin must be newer than ${INCOMPATIBLE.pluginUpTo}, because earlier releases need a class that Kafka has moved.`,
+  check: (settings) => {
+    if (!needsNewerPlugin(settings)) return [];
+    const release = pluginRelease(settings.tieredStorage);
+    if (release !== undefined && compareReleases(release, INCOMPATIBLE.pluginUpTo) > 0) return [];
+    return [
+      {
+        path: "kafka.version",
+        found: `${settings.kafka.version}, with ${release === undefined ? "an unknown release" : `release ${release}`} of the tiered storage plugin`,
+        expected: `a release before ${INCOMPATIBLE.kafkaFrom}, unless the plugin was built for that release`,
+        remedy: `set kafka.version=${requireKafkaVersionInfo("4.3.0").newest}, or allow this rule if your plugin supports Kafka ${INCOMPATIBLE.kafkaFrom}`,
+      },
+    ];
+  },
+};
