@@ -9,7 +9,11 @@ export interface JobFailure {
   readonly message: string;
 }
 
-const ENTRY_START = /\n\s+\* (?=\[)/;
+/**
+ * Each entry begins with a pod or with the reason of a Job's condition, such as `[DeadlineExceeded]`. Pulumi 3.217 lists the
+ * entries with bullets, whereas 3.280 only starts a new line, as the message itself may do.
+ */
+const ENTRY_START = /\n(?:\s+\* (?=\[)|(?=\[Pod |\[(?:[A-Z][a-z]+){2,}\] ))/;
 /**
  * The pod's condition can precede the container's state, without a space between them. The pod's namespace and name
  * can contain `[secret]`, because the output is redacted first.
