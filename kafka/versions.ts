@@ -190,6 +190,10 @@ export function requireKafkaVersionInfo(version: string): KafkaVersionInfo {
   throw new RangeError(`kafka.version: found "${version}", expected a supported release, such as ${known}`);
 }
 
+/** Compares releases of Kafka or of other software by their numbers, so that 4.9 is before 4.10, and 4.4 before 4.4.0. */
+export const isReleaseBefore = (release: string, other: string): boolean =>
+  release.localeCompare(other, "en", { numeric: true }) < 0;
+
 /**
  * Returns the release for a stack that specifies none. It is the newest release that supports the coordination mode and
  * is not `optIn`.

@@ -1,6 +1,7 @@
 import { accessSync, constants, existsSync, readFileSync, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { parseEnv } from "node:util";
+import { isReleaseBefore } from "../kafka/versions.ts";
 import type { DebianPackages } from "./debianPackages.ts";
 import { runHostCommand } from "./run.ts";
 import { MIN_GO_VERSION } from "./versions.ts";
@@ -40,7 +41,7 @@ export async function readGoVersion(): Promise<string | undefined> {
 export function goVersionProblem(go: string | undefined): string | undefined {
   const remedy = `Install Go ${MIN_GO_VERSION} or later (https://go.dev/dl) and put its bin folder on PATH.`;
   if (go === undefined) return `There is no \`go\` on PATH. ${remedy}`;
-  if (go.localeCompare(MIN_GO_VERSION, "en", { numeric: true }) >= 0) return undefined;
+  if (!isReleaseBefore(go, MIN_GO_VERSION)) return undefined;
   return `The \`go\` on PATH is ${go}. ${remedy}`;
 }
 

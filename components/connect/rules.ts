@@ -16,6 +16,7 @@ import {
 import { hasPluginSource } from "./config/plugins.ts";
 import { reservedWorkerKeyReason } from "./config/workerSettings.ts";
 import { connectorSettingPath, defineConnectorRule, unknownReferenceFinding } from "./connectorRule.ts";
+import { PLUGIN_RELEASE_RULE } from "./pluginReleaseRule.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
 
 const indexPresentTopics = memoize(({ items }: ConnectSettingsView["topics"]) =>
@@ -201,4 +202,5 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
           }),
   ),
   AUTO_RESTART_RULE,
+  PLUGIN_RELEASE_RULE,
 ];

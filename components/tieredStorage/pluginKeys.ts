@@ -2,6 +2,7 @@
  * Checks the keys and values that brokers pass to the storage plugin and to the remote log metadata manager. The rules
  * for all Kafka properties report these findings (stacks/settings/rules/keys.ts).
  */
+
 import { clientsSupportingKey, knownClientConfigKeys } from "../../kafka/catalogue/catalogue.ts";
 import {
   METADATA_CLIENT_KEY,
@@ -15,6 +16,7 @@ import {
 import { validateByType, validateClientConfigValue } from "../../kafka/catalogue/validateValue.ts";
 import { builtInMetadataManagerPrefix, parseKafkaBoolean } from "../../kafka/tieredStorage.ts";
 import { editDistance, suggestSimilarDottedKeys } from "../../kafka/values/suggestions.ts";
+import { isReleaseBefore } from "../../kafka/versions.ts";
 import type { Settings } from "../settings.ts";
 import { formatSettingPath } from "../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../shared/settings/problem.ts";
@@ -63,7 +65,7 @@ function unknownPluginKeyFindings(plugin: PluginConfig, release: string | undefi
   const { prefix, values, backend } = plugin;
   const types = pluginKeyTypes(backend);
   const keyFiles = keyPairIds(plugin).flatMap((id) => [keyFileProperty(id, "public"), keyFileProperty(id, "private")]);
-  const isNewer = (release ?? "").localeCompare(NEWEST_KNOWN_PLUGIN_RELEASE, "en", { numeric: true }) > 0;
+  const isNewer = isReleaseBefore(NEWEST_KNOWN_PLUGIN_RELEASE, release ?? "");
   return Object.keys(values).flatMap((key): RuleFinding[] => {
     const ignored = (expected: string, remedy: string) =>
       ignoredKey(prefix + key, "The tiered storage plugin", expected, remedy);

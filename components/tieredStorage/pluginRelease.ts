@@ -1,5 +1,5 @@
 /** Checks that the release of Aiven's plugin can run on the stack's Kafka release. */
-import { findKafkaVersionInfo, requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { findKafkaVersionInfo, isReleaseBefore, requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { ALWAYS_ERROR, type SettingsRule } from "../rule.ts";
 import type { Settings } from "../settings.ts";
 import { pluginRelease } from "./archives.ts";
@@ -8,12 +8,10 @@ import { readPluginConfig } from "./pluginConfig.ts";
 /** Kafka 4.4 has moved `ByteBufferInputStream` to another package, and the plugin uses that class up to this release. */
 const INCOMPATIBLE = { kafkaFrom: "4.4", pluginUpTo: "1.1.1" } as const;
 
-const compareReleases = (a: string, b: string): number => a.localeCompare(b, "en", { numeric: true });
-
 const needsNewerPlugin = ({ kafka: { version, config } }: Settings): boolean =>
   readPluginConfig(config) !== undefined &&
   findKafkaVersionInfo(version) !== undefined &&
-  compareReleases(version, INCOMPATIBLE.kafkaFrom) >= 0;
+  !isReleaseBefore(version, INCOMPATIBLE.kafkaFrom);
 
 export const PLUGIN_RELEASE_RULE: SettingsRule = {
   id: "tiered-plugin-too-old",
@@ -23,7 +21,7 @@ export const PLUGIN_RELEASE_RULE: SettingsRule = {
   check: (settings) => {
     if (!needsNewerPlugin(settings)) return [];
     const release = pluginRelease(settings.tieredStorage);
-    if (release !== undefined && compareReleases(release, INCOMPATIBLE.pluginUpTo) > 0) return [];
+    if (release !== undefined && isReleaseBefore(INCOMPATIBLE.pluginUpTo, release)) return [];
     return [
       {
         path: "kafka.version",

@@ -4,7 +4,7 @@
  */
 
 import { listBrokerHeaps } from "../../kafka/brokers/pools.ts";
-import { findKafkaVersionInfo } from "../../kafka/versions.ts";
+import { findKafkaVersionInfo, isReleaseBefore } from "../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
@@ -147,16 +147,12 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary: `To use tiered storage, you must run Kafka ${MIN_KAFKA_VERSION} or later, because earlier releases may delete remote records too early (KAFKA-20732).`,
     check: withStore(({ kafka: { version } }) =>
-      when(
-        findKafkaVersionInfo(version) !== undefined &&
-          version.localeCompare(MIN_KAFKA_VERSION, "en", { numeric: true }) < 0,
-        {
-          path: "kafka.version",
-          found: version,
-          expected: `${MIN_KAFKA_VERSION} or later with tieredStorage`,
-          remedy: "upgrade Kafka first; see docs/upgrading.md",
-        },
-      ),
+      when(findKafkaVersionInfo(version) !== undefined && isReleaseBefore(version, MIN_KAFKA_VERSION), {
+        path: "kafka.version",
+        found: version,
+        expected: `${MIN_KAFKA_VERSION} or later with tieredStorage`,
+        remedy: "upgrade Kafka first; see docs/upgrading.md",
+      }),
     ),
   },
   PLUGIN_RELEASE_RULE,

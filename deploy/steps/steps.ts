@@ -21,7 +21,7 @@ import { trustsPlatformCa } from "../../kafka/security/clientCertificateAuth.ts"
 import { currentPasswordRotation, type SecurityMode, usesSasl, usesTls } from "../../kafka/security/modes.ts";
 import { formatRotationState, generationSuffix, type RotationState } from "../../kafka/security/rotation.ts";
 import { type ListenerModeState, listenerModeState, nextSecurityStep } from "../../kafka/security/steps.ts";
-import { defaultKafkaVersion, requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { defaultKafkaVersion, isReleaseBefore, requireKafkaVersionInfo } from "../../kafka/versions.ts";
 
 /**
  * The path of a setting under `kafka-platform:` and its new value. An undefined value removes the setting from the
@@ -344,7 +344,7 @@ function upgradeProcedure({
   const [release, newest] = [requireKafkaVersionInfo(version), defaultKafkaVersion(mode)];
   const level = (name: string) => metadataVersionLevel(name) ?? 0;
   const isBehind = mode === "kraft" && level(metadataVersion) < level(release.metadataVersion);
-  const isOlder = version.localeCompare(newest, "en", { numeric: true }) < 0;
+  const isOlder = isReleaseBefore(version, newest);
   const binaries = (): ProcedureStep => ({
     does: `restarts all nodes on Kafka ${newest}`,
     changes: [

@@ -1,3 +1,5 @@
+import { isReleaseBefore } from "../../kafka/versions.ts";
+
 /**
  * The tool scripts that the official image has in /opt/kafka/bin. `before` is the release that moved the main
  * class, with the class of earlier releases. `since` is the first release that has the script.
@@ -127,7 +129,7 @@ const log4j2 = (level: string, target: string): string => `Configuration:
  * logging configuration in `config`. Servers log to standard output, and tools log their warnings to standard error.
  */
 export function kafkaInstallationFiles(version: string): Record<string, string> {
-  const isBefore = (release: string): boolean => version.localeCompare(release, "en", { numeric: true }) < 0;
+  const isBefore = (release: string): boolean => isReleaseBefore(version, release);
   const before4 = isBefore("4.0");
   const logging = before4 ? "log4j.configuration=file:@log4j.properties" : "log4j2.configurationFile=@log4j2.yaml";
   const logFile = logging.slice(logging.indexOf("@") + 1);

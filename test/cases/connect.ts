@@ -50,6 +50,10 @@ const fromJson = (config: Connector["config"], className = toTable({}).class): S
   );
 const history = (topic: object): SettingsInput => source(HISTORY, { topics: { items: { "shop.history": topic } } });
 
+const debezium = (release: string, version: string): SettingsInput => {
+  const url = `https://example.com/debezium-connector-postgres-${release}.Final-plugin.tar.gz`;
+  return { ...stack({ plugins: { cdc: { archives: [{ url, sha256: "a".repeat(64) }] } } }), kafka: { version } };
+};
 const IMAGE = { image: "registry.example.com/s3:10.5.23" };
 
 const withLogin = (connect: Connect = {}, more: SettingsInput = {}): SettingsInput => ({
@@ -145,6 +149,22 @@ const RULES: CasesByRule = {
       good: sink({ plugin: "s3" }, { plugins: { s3: IMAGE } }),
       at: "connect.plugins.s3.image",
       says: "copy waits for it",
+    },
+  ],
+  "connect-plugin-too-old": [
+    {
+      what: "Debezium 3.6 with Kafka 4.4",
+      bad: debezium("3.6.2", "4.4.0"),
+      good: debezium("3.7.0", "4.4.0"),
+      at: "connect.plugins.cdc.archives",
+      says: "Debezium 3.7 or later",
+    },
+    {
+      what: "Debezium 2.7 with Kafka 4.4, but not with Kafka 4.3",
+      bad: debezium("2.7.4", "4.4.0"),
+      good: debezium("2.7.4", "4.3.2"),
+      at: "connect.plugins.cdc.archives",
+      says: "Debezium 3.7 or later",
     },
   ],
   "connector-restart-unused": [

@@ -46,7 +46,7 @@ const USER = "kafka-platform-connect";
 const HISTORY = "kafka-connect-schema-history.ledger";
 const ROWS = "books.shop.orders";
 const COPIES = { replicationFactor: 1, minInSyncReplicas: 1 };
-const VERSION = "3.6.1.Final";
+const VERSION = "3.7.1.Final";
 const HOME = {
   names: { bootstrap: "kafka", headless: "kafka-headless" },
   namespace: { name: "kafka", clusterDomain: "cluster.local" },

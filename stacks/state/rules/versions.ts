@@ -6,7 +6,7 @@
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { validateConfigValue } from "../../../kafka/catalogue/validateValue.ts";
 import { metadataVersionLevel } from "../../../kafka/features.ts";
-import { findKafkaVersionInfo, KAFKA_VERSION_LINES } from "../../../kafka/versions.ts";
+import { findKafkaVersionInfo, isReleaseBefore, KAFKA_VERSION_LINES } from "../../../kafka/versions.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
   ALWAYS_ERROR,
@@ -44,9 +44,6 @@ const NEW_FORMAT_RELEASE = "4.4";
 /** The configs that set the partition counts of Kafka's internal topics. */
 const INTERNAL_PARTITION_CONFIGS = ["offsets.topic.num.partitions", "transaction.state.log.num.partitions"];
 
-/** Whether a release is older than another release. The version numbers are compared numerically. */
-const isOlder = (release: string, other: string): boolean => release.localeCompare(other, "en", { numeric: true }) < 0;
-
 export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
   {
     ...CHANGE_RULE_DEFAULTS,
@@ -57,7 +54,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) => {
       if (!hasZooKeeperEnsemble(previous) || !hasZooKeeperEnsemble(next)) return [];
       const [old, version] = [previous.zookeeper.version, next.zookeeper.version];
-      if (!isOlder(version, old)) return [];
+      if (!isReleaseBefore(version, old)) return [];
       const path = "zookeeper.version";
       return [
         {
