@@ -65,7 +65,7 @@ async function extractFromImage(
   folder: string,
   log: (line: string) => void,
 ): Promise<string> {
-  const image = (await buildContainerImages(cacheFolder(), log)).find((candidate) => candidate.name === name);
+  const image = (await buildContainerImages(cacheFolder(), log, [name])).find((candidate) => candidate.name === name);
   const layer = image?.layers.at(-1);
   if (layer === undefined) throw new Error(`no image ${name} among those that the embedded cluster builds`);
   mkdirSync(folder, { recursive: true });
