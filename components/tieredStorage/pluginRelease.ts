@@ -20,14 +20,16 @@ export const PLUGIN_RELEASE_RULE: SettingsRule = {
   summary: `With Kafka ${INCOMPATIBLE.kafkaFrom} or later, the tiered storage plugin must be newer than ${INCOMPATIBLE.pluginUpTo}, because earlier releases need a class that Kafka has moved.`,
   check: (settings) => {
     if (!needsNewerPlugin(settings)) return [];
-    const release = pluginRelease(settings.tieredStorage);
+    // A snapshot is named after the next release, but it may have been built long before that release.
+    const isSnapshot = settings.tieredStorage.plugin.archives?.some(({ url }) => url.includes("-SNAPSHOT."));
+    const release = isSnapshot ? undefined : pluginRelease(settings.tieredStorage);
     if (release !== undefined && isReleaseBefore(INCOMPATIBLE.pluginUpTo, release)) return [];
     return [
       {
         path: "kafka.version",
         found: `${settings.kafka.version}, with ${release === undefined ? "an unknown release" : `release ${release}`} of the tiered storage plugin`,
-        expected: `a release before ${INCOMPATIBLE.kafkaFrom}, unless the plugin was built for that release`,
-        remedy: `set kafka.version=${requireKafkaVersionInfo("4.3.0").newest}, or allow this rule if your plugin supports Kafka ${INCOMPATIBLE.kafkaFrom}`,
+        expected: `a release before ${INCOMPATIBLE.kafkaFrom}, unless the plugin was built for Kafka ${INCOMPATIBLE.kafkaFrom}`,
+        remedy: `set kafka.version=${requireKafkaVersionInfo("4.3.0").newest}, or override this rule if your plugin supports Kafka ${INCOMPATIBLE.kafkaFrom}`,
       },
     ];
   },

@@ -96,6 +96,7 @@ export const cases: ComponentCases = {
         "kafka.version=4.3.2",
       ),
       refused("release 1.1.1 with Kafka 4.4", onKafka44("1.1.1"), "kafka.version", "release 1.1.1", onKafka44("1.2.0")),
+      refused("a snapshot with Kafka 4.4", onKafka44("1.2.0-SNAPSHOT"), "kafka.version", "an unknown release"),
     ],
     "tiered-heap-too-small": [
       refused("a small heap", stack({ kafka: { heap: "400m" } }), "kafka.heap", "heap=512m"),

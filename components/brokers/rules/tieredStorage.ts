@@ -86,7 +86,8 @@ export function copyLagFindings(settings: Settings): RuleFinding[] {
       const local = Number(own[key.slice("log.".length)] ?? config[key] ?? FULL_LOCAL_RETENTION);
       const limit = local === FULL_LOCAL_RETENTION ? Number(own[of] ?? totalRetention(settings)[setting]) : local;
       const value = own[lag] ?? config[`log.${lag}`];
-      if (limit < 0 || Number(value ?? 0) <= limit) return [];
+      const isOver = limit >= 0 && Number(value ?? 0) > limit;
+      if (!isOver) return [];
       const path = configPath(name, lag);
       const expected = `at most ${limit} (the topic's local retention)`;
       return [{ path, found: formatRedacted(value), expected, remedy: `set ${path}=${limit}` }];

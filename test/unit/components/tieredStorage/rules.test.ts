@@ -95,6 +95,10 @@ describe("checks of tiered storage", () => {
     [brokers({ [`${METADATA}.topic.partitions`]: 5 }), /^warning unknown-broker-key: .*topic\.num\.partitions\?/],
     [brokers({ [`${METADATA}.producer.lingr.ms`]: 5 }), /^warning unknown-broker-key: .*producer\.linger\.ms\?/],
     [brokers({ "rsm.config.chunk.size": "4MiB" }), /^error property-value-invalid: write 4194304/],
+    [
+      clicks({ config: { ...BY_CONFIG, "local.retention.ms": "1h", "segment.bytes": 2 ** 27 } }),
+      /^error property-value-invalid: write 3600000/,
+    ],
     [brokers({ "rsm.config.storage.s3.api.call.timeout": "30s" }), /^error property-value-invalid: write 30000/],
     [brokers({ "rsm.config.upload.rate.limit.bytes.per.second": "50Mi" }), /write 52428800/],
     [brokers({ [`${METADATA}.consume.wait.ms`]: "2m" }), /^error property-value-invalid: write 120000/],

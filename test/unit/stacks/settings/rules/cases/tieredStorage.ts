@@ -89,9 +89,9 @@ export const TIERED_STORAGE: CasesByRule = {
   ],
 };
 
-/** The cases of `property-over-another` that compare local retention with total retention, on brokers and topics. */
 const on44 = (input: SettingsInput): SettingsInput => ({ ...input, kafka: { ...input.kafka, version: "4.4.0" } });
 
+/** The cases of `property-over-another` that compare local retention with total retention and with the copy lag. */
 export const LOCAL_RETENTION: CasesByRule[string] = [
   {
     what: "a local retention above the total retention",
