@@ -465,6 +465,7 @@ endurance/networkChecks:
   last: {passed: 3, seconds: 204, date: 2027-01-01, commit: 6ac12ba0}
 endurance/newestPulumi:
   class: release
+  last: {passed: 203, seconds: 1554, date: 2027-01-04, commit: 867b1041}
 endurance/nextRelease:
   class: rotation
   folders: [cli/release]
@@ -475,6 +476,7 @@ endurance/nextSteps:
   last: {passed: 1, seconds: 472, date: 2027-01-01, commit: 0eb1a956}
 endurance/oldestPulumi:
   class: release
+  last: {passed: 203, seconds: 1395, date: 2027-01-04, commit: 867b1041}
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
@@ -485,6 +487,7 @@ endurance/operatorCalls:
   last: {passed: 3, seconds: 571, date: 2027-01-03, commit: 8cfe832b}
 endurance/ownProgram:
   class: release
+  last: {passed: 3, seconds: 521, date: 2027-01-04, commit: 867b1041, modified: true}
 endurance/passwords:
   class: rotation
   folders: [components/users]
@@ -627,12 +630,13 @@ endurance/tokens:
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]
-  last: {passed: 5, seconds: 320, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 4, seconds: 117, date: 2027-01-04, commit: d726ab42}
 endurance/upgrade:
   class: release
   last: {passed: 10, seconds: 1389, date: 2027-01-02, commit: "7443c870"}
 endurance/upgradeToNewest:
   class: release
+  last: {passed: 5, seconds: 671, date: 2027-01-04, commit: d726ab42}
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
