@@ -13,17 +13,21 @@ import { projectPath } from "../paths.ts";
 
 /** Declares the tests of the engine tier. It changes the environment of the process, so a file must run alone. */
 export async function describeEngineTier(recipe: "pulumi" | "oldest-pulumi", version: string): Promise<void> {
-  let folder = "";
-  before(async () => {
-    // A CLI in the cache does not count as installed, so it gets a link in another folder.
-    folder = mkdtempSync(join(tmpdir(), "pulumi-cli-"));
-    symlinkSync(join(await buildGoBinaries(cacheFolder(), recipe, console.log), "pulumi"), join(folder, "pulumi"));
-    process.env["PATH"] = [folder, process.env["PATH"]].join(delimiter);
-    process.env["PULUMI_HOME"] ??= join(folder, "home");
+  const folder = mkdtempSync(join(tmpdir(), "pulumi-cli-"));
+  // This must precede the imports, because some test files restore the PATH that they saw when they were loaded.
+  process.env["PATH"] = [folder, process.env["PATH"]].join(delimiter);
+  process.env["PULUMI_HOME"] ??= join(folder, "home");
+  const assertVersion = async (): Promise<void> => {
     const { env } = await ensurePulumiEngine();
     const found = execFileSync("pulumi", ["version"], { env: { ...process.env, ...env }, encoding: "utf8" });
     assert.equal(found.trim(), `v${version}`);
+  };
+  before(async () => {
+    // A CLI in the cache does not count as installed, so it gets a link in another folder.
+    symlinkSync(join(await buildGoBinaries(cacheFolder(), recipe, console.log), "pulumi"), join(folder, "pulumi"));
+    await assertVersion();
   });
+  after(assertVersion);
   after(() => {
     rmSync(folder, { recursive: true, force: true });
   });
