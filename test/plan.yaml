@@ -465,7 +465,7 @@ endurance/networkChecks:
   last: {passed: 3, seconds: 204, date: 2027-01-01, commit: 6ac12ba0}
 endurance/newestPulumi:
   class: release
-  last: {passed: 203, seconds: 1554, date: 2027-01-04, commit: 867b1041}
+  last: {passed: 203, seconds: 1292, date: 2027-01-04, commit: e40de569}
 endurance/nextRelease:
   class: rotation
   folders: [cli/release]
@@ -476,7 +476,7 @@ endurance/nextSteps:
   last: {passed: 1, seconds: 472, date: 2027-01-01, commit: 0eb1a956}
 endurance/oldestPulumi:
   class: release
-  last: {passed: 203, seconds: 1395, date: 2027-01-04, commit: 867b1041}
+  last: {passed: 203, seconds: 1563, date: 2027-01-04, commit: e40de569}
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
@@ -487,7 +487,7 @@ endurance/operatorCalls:
   last: {passed: 3, seconds: 571, date: 2027-01-03, commit: 8cfe832b}
 endurance/ownProgram:
   class: release
-  last: {passed: 3, seconds: 521, date: 2027-01-04, commit: 867b1041, modified: true}
+  last: {passed: 3, seconds: 494, date: 2027-01-04, commit: e40de569}
 endurance/passwords:
   class: rotation
   folders: [components/users]
