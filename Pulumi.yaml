@@ -41,7 +41,7 @@ config:
     default: {}
   kafka:
     type: object
-    description: "Kafka brokers and the defaults for topics: version, metadataVersion, distribution, image, replicas, pools, restartFirst, restartTogether, heap, resources, storage, networkThreads, ioThreads, compression, autoCreateTopics, defaultPartitions, replicationFactor, minInSyncReplicas, retention, retentionBytes, terminationGrace, startupBudget, load, rebalance, diskGuard, config, jvmOptions, logLevels"
+    description: "Kafka brokers and the defaults for topics: version, metadataVersion, distribution, image, replicas, pools, restartFirst, maxConcurrentRestarts, restartTogether, heap, resources, storage, networkThreads, ioThreads, compression, autoCreateTopics, defaultPartitions, replicationFactor, minInSyncReplicas, retention, retentionBytes, terminationGrace, startupBudget, load, rebalance, diskGuard, config, jvmOptions, logLevels"
     default: {}
   listeners:
     type: object

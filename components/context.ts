@@ -51,6 +51,8 @@ export interface PodWork {
   readonly isResumed: boolean;
   /** Whether a restart may begin only while a maintenance window is open. Defaults to false. */
   readonly needsWindow?: boolean;
+  /** Why a failed restart must not be rolled back. By default it is rolled back. */
+  readonly rollbackObstacle?: string | undefined;
   /** The work for each StatefulSet, by name. */
   readonly sets: Readonly<Record<string, PodSetWork>>;
 }

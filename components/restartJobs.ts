@@ -2,12 +2,14 @@
  * Builds the Job that restarts the outdated pods of one role and waits for its new pods. The StatefulSets have the
  * strategy `OnDelete`, so no pod restarts without this Job.
  */
+
 import { countBrokers, removesBrokers } from "../kafka/brokers/ids.ts";
 import { hasListenerSecrets } from "../kafka/security/listenerCertificates.ts";
-import type { NodeContext, PodWork } from "./context.ts";
+import type { NodeContext, PlatformContext, PodWork } from "./context.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
 import type { DeployedNodeSet, PodSetWork } from "./rollout/job/restart/outdated.ts";
 import type { RestartWindowInput } from "./rollout/job/restart/window.ts";
+import type { RollbackInput } from "./rollout/job/rollback/rollback.ts";
 import { listNextHosts } from "./rollout/listenerHosts.ts";
 import {
   NODE_ROLES,
@@ -42,6 +44,17 @@ function restartWindow(stack: Settings, role: NodeRole, podWork: PodWork | undef
   return roles.at(-1)?.role === role ? { maintenance: stack.maintenance, roles } : undefined;
 }
 
+function rollbackInput(
+  sets: readonly DeployedNodeSet[],
+  { rollout: { podWork }, templateDigest }: PlatformContext,
+): RollbackInput | undefined {
+  const changed = sets.filter(({ restart, existing }) => restart === "changed" && existing > 0);
+  if (changed.length === 0) return undefined;
+  const obstacle = podWork?.rollbackObstacle;
+  if (obstacle !== undefined) return { obstacle };
+  return { templates: Object.fromEntries(changed.map(({ name }) => [name, templateDigest(name)])) };
+}
+
 /** Returns the objects of a role, followed by its restart Job. A role that the stack does not have gets no Job. */
 export function withRestartJob(
   context: NodeContext,
@@ -67,7 +80,8 @@ export function withRestartJob(
   const hasSecrets = role === "brokers" && hasListenerSecrets(stack);
   const listenerSecrets = hasSecrets ? { nextHosts: listNextHosts(stack, group.sets), isFirstStart } : undefined;
   const window = restartWindow(stack, role, podWork);
-  const input = { ...group, sets, checks: !overrides.preflight, remainingBrokers, listenerSecrets, window };
+  const rollback = rollbackInput(sets, context);
+  const input = { ...group, sets, checks: !overrides.preflight, remainingBrokers, listenerSecrets, window, rollback };
   const job = agentJobObject({
     id: RESTART_JOB_ID,
     labels: labels("kafka-agent"),

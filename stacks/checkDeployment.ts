@@ -51,6 +51,7 @@ import {
   readStackState,
 } from "./state/read.ts";
 import { selectUnchangedObjects } from "./state/rewrittenFields.ts";
+import { findRepeatedChange } from "./state/rollback/repeatedChange.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
 import { inspectCertificateSecrets } from "./state/usedIdentities/certificateSecrets.ts";
 import { NO_USED_IDENTITIES } from "./state/usedIdentities/record.ts";
@@ -180,6 +181,10 @@ async function runChecks(
   const pendingClusterWarnings = awaitLater(
     assertNoErrors([
       Promise.resolve(approvalProblems),
+      listing.then(
+        (objects) => findRepeatedChange(wanted, objects),
+        () => [],
+      ),
       ...(mayBePaused
         ? [
             findPauseProblems(settings, lookups.findPause, {

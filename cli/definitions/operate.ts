@@ -33,7 +33,7 @@ const restart: CommandDefinition = {
   name: "restart",
   summary: "Restart brokers, controllers, ZooKeeper or a connector",
   details:
-    "`restart` stops one pod at a time, and only while the cluster can spare it. It ends at the first pod that does not come back. " +
+    "`restart` stops one pod or one batch of brokers at a time, and only while the cluster can spare it. It ends at the first pod that does not come back. " +
     "The restart runs in a Job, so it continues if you press Ctrl-C. Run the same command again to follow it.",
   stack: {},
   arguments: [

@@ -8,6 +8,7 @@ import { type KafkaListener, type ListenerPurpose, listenerPortName } from "../.
 import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
 import type { KafkaProperty } from "../../kafka/properties.ts";
 import { certificateVolume } from "../certificates/volume.ts";
+import { CONFIG_REVISION_ANNOTATION, nodeSetConfigMapName } from "../shared/api/nodeSetNames.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { CLUSTER_ID_DEFERRED_KEY, deferred } from "../shared/deferred.ts";
 import { initContainerEnvironment, kafkaServerEnvironment } from "../shared/jvm.ts";
@@ -15,7 +16,7 @@ import { logFormatEnv } from "../shared/logs/format.ts";
 import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
 import { ignoringPodsWithLabel, zoneLimitPlacement } from "../shared/scheduling/zoneLimit.ts";
-import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
+import { nodeConfigVolume } from "../shared/statefulSets.ts";
 import { clientTrustStorePodParts } from "./clientTrustStores.ts";
 import { listenerSecretPodParts } from "./listenerSecrets.ts";
 import { metricsPodParts } from "./metricsObjects.ts";
@@ -25,9 +26,6 @@ import { kafkaProbes, stopGateLifecycle } from "./start/probes.ts";
 import { kafkaInitCommand, kafkaStartCommand } from "./start/startScripts.ts";
 import { tokenAuthPodParts } from "./tokenKeys.ts";
 import { zoneInitContainer, zoneTokenVolume } from "./zone.ts";
-
-/** The annotation that changes whenever a setting changes that the server reads only at startup. */
-export const CONFIG_REVISION_ANNOTATION = "kafka-platform/config";
 
 export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpec {
   const metrics = metricsPodParts(args.metrics, args.sidecar.resources);

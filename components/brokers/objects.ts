@@ -10,12 +10,13 @@ import {
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
 import { isRoutedByHost } from "../externalAccess/listener.ts";
 import { externalAccessObjects } from "../externalAccess/objects.ts";
+import { nodeSetConfigMapName } from "../shared/api/nodeSetNames.ts";
 import { minAvailablePods, unhealthyPodEvictionPolicy } from "../shared/availability.ts";
 import { SKIP_AWAIT_ANNOTATION, serviceAccountObject } from "../shared/commonObjects.ts";
 import { platformPodSelector } from "../shared/labels.ts";
 import { loggingJars } from "../shared/logging.ts";
 import { type KubernetesObjectSpec, objectIds, type PlatformObject } from "../shared/objects.ts";
-import { nodeSetAnnotations, nodeSetConfigMapName, statefulSetResourceOptions } from "../shared/statefulSets.ts";
+import { nodeSetAnnotations, statefulSetResourceOptions } from "../shared/statefulSets.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import { bootstrapServiceSpec, brokerServiceSpec, headlessServiceSpec } from "./nodeServices.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";

@@ -3,18 +3,20 @@
  * each pod's server.properties, identity and storage. The pods start, stop and restart one at a time without losing
  * data.
  */
+
 import type { types } from "@pulumi/kubernetes";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { NODE_METRICS_CONFIG } from "../../kafka/metrics.ts";
 import { CONVERTED_KEYSTORES_DIR, NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { renderProperties } from "../../kafka/properties.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
+import { CONFIG_REVISION_ANNOTATION } from "../shared/api/nodeSetNames.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { nodeLoggingConfig } from "../shared/logging.ts";
 import { memoize } from "../shared/memoize.ts";
 import { NODE_UPDATE_STRATEGY, volumeClaimTemplates } from "../shared/statefulSets.ts";
 import { splitStaticAndDynamic } from "./config/serverProperties.ts";
-import { CONFIG_REVISION_ANNOTATION, kafkaPodSpec, nodeLoggingOptions } from "./nodePod.ts";
+import { kafkaPodSpec, nodeLoggingOptions } from "./nodePod.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
 import { SIDECAR_CONTRACT } from "./sidecarContract.ts";
 import { kafkaInitScript } from "./start/startScripts.ts";

@@ -2,7 +2,10 @@
  * Builds the account of the Jobs that change Kafka nodes. They share it, because rendered manifests run all of them in
  * one pod.
  */
+
 import type { types } from "@pulumi/kubernetes";
+import { listSecretName } from "../repair/names.ts";
+import { nodeSetConfigMapName } from "../shared/api/nodeSetNames.ts";
 import { serviceAccountObject } from "../shared/commonObjects.ts";
 import { rbacRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { LEASE_RULES } from "../shared/jobs/operationsLease.ts";
@@ -25,6 +28,26 @@ export function restartLoopRules(sets: readonly NodeSetRef[]): PolicyRule[] {
   ];
 }
 
+/**
+ * Returns the permissions with which the restart Job rolls these StatefulSets back.
+ * @param listParts the number of Secrets that the repair's list will have after this deployment
+ */
+export function rollbackRules(sets: readonly NodeSetRef[], listParts: number): PolicyRule[] {
+  const names = sets.map(({ name }) => name);
+  // The Job reads the list of the previous deployment, which may be longer.
+  const secrets = Array.from({ length: 2 * listParts }, (_, part) => listSecretName(part));
+  return [
+    { apiGroups: [""], resources: ["secrets"], resourceNames: secrets, verbs: ["get"] },
+    {
+      apiGroups: [""],
+      resources: ["configmaps"],
+      resourceNames: names.map(nodeSetConfigMapName),
+      verbs: ["get", "patch"],
+    },
+    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: names, verbs: ["patch"] },
+  ];
+}
+
 /** Returns the permissions that every Job of a deployment needs in order to take over the Lease. */
 export const DEPLOYMENT_STEP_RULES: readonly PolicyRule[] = [
   ...LEASE_RULES,
@@ -37,7 +60,7 @@ export interface RolloutAccountArgs {
   readonly labels: Labels;
   readonly imagePullSecrets: readonly string[] | undefined;
   readonly sets: readonly NodeSetRef[];
-  /** The permissions for the image check and for load balancers. */
+  /** The permissions for the image check, for load balancers and for a rollback. */
   readonly otherRules: readonly PolicyRule[];
 }
 

@@ -13,7 +13,7 @@ import { brokersReadyComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependenci
 import { brokerLoadBalancers } from "../loadBalancerJob.ts";
 import { describePodSets } from "../podTemplates.ts";
 import type { Settings } from "../settings.ts";
-import { rolloutAccountObjects } from "./accountObjects.ts";
+import { rollbackRules, rolloutAccountObjects } from "./accountObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { certificateRestartCronJobName } from "./job/renewals/restarts.ts";
 import { listenerChecks } from "./listenerChecks.ts";
@@ -32,15 +32,21 @@ export const preflight = {
   type: "KafkaPreflight",
   dependsOn: ["namespace", "agent", "network-policies"],
   objects: (context) => {
-    const { stack } = context;
+    const { stack, rollout } = context;
+    const sets = listNodeGroups(stack).flatMap((group) => group.sets);
+    const hasObjectList = stack.repair.enabled === true && !rollout.isRendered;
     const applications = context.applicationTemplates().map((template) => checkedWorkload(stack, template));
     return preflightObjects(
       { ...preflightArgs(context), sets: checkedNodeSets(stack), applications },
       (imageCheckRules) =>
         rolloutAccountObjects({
           ...jobArgs(context),
-          sets: listNodeGroups(stack).flatMap(({ sets }) => sets),
-          otherRules: [...imageCheckRules, ...loadBalancerRules(brokerLoadBalancers(stack))],
+          sets,
+          otherRules: [
+            ...imageCheckRules,
+            ...loadBalancerRules(brokerLoadBalancers(stack)),
+            ...(hasObjectList ? rollbackRules(sets, rollout.objectListParts ?? 1) : []),
+          ],
         }),
     );
   },

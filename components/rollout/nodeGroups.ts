@@ -1,5 +1,7 @@
 /** Describes the nodes of a stack for the restart loop. */
+
 import { inRestartOrder } from "../../kafka/brokers/pools.ts";
+import { restartBatchSize } from "../../kafka/brokers/restartBatches.ts";
 import { sum } from "../../kafka/values/lists.ts";
 import { buildAllNodeSetArgs, kafkaNodeSets } from "../allNodeSets.ts";
 import type { Settings } from "../settings.ts";
@@ -27,6 +29,7 @@ export const listNodeGroups = (stack: Settings): NodeGroup[] =>
     const sets = listRoleSets(stack, role);
     const [first] = sets;
     if (first === undefined) return [];
+    const batchSize = role === "brokers" ? restartBatchSize(stack) : 1;
     return {
       role,
       sets: sets.map(({ name, replicas, nodeIdBase }) => ({ name, replicas, firstId: nodeIdBase })),
@@ -35,6 +38,7 @@ export const listNodeGroups = (stack: Settings): NodeGroup[] =>
           ? zookeeperMembers(stack).map(({ host }) => `${host}:${ZOOKEEPER_PORTS.client}`)
           : undefined,
       startTimeout: first.terminationGrace + IMAGE_DOWNLOAD_MS + first.startupBudget,
+      ...(batchSize > 1 && { batchSize }),
     };
   });
 

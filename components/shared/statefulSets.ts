@@ -102,9 +102,6 @@ export function listVolumeSizes(storage: NodeStorageSettings): (readonly [name: 
   return [["data", storage.data], ...(storage.logs ? [["logs", storage.logs] as const] : [])];
 }
 
-/** Returns the name of the ConfigMap with a node set's configuration. */
-export const nodeSetConfigMapName = (statefulSet: string): string => `${statefulSet}-config`;
-
 /**
  * Returns the name of the ConfigMap that lists the pods that have been voters of the metadata quorum.
  * @param brokers the name of the brokers' StatefulSet

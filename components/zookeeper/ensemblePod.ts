@@ -2,11 +2,12 @@
 
 import type { types } from "@pulumi/kubernetes";
 import { certificateMount, certificateVolume } from "../certificates/volume.ts";
+import { nodeSetConfigMapName } from "../shared/api/nodeSetNames.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
 import { zoneLimitPlacement } from "../shared/scheduling/zoneLimit.ts";
-import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
+import { nodeConfigVolume } from "../shared/statefulSets.ts";
 import type { ZooKeeperSetArgs } from "./args.ts";
 import { zookeeperTlsStage } from "./ensembleTls.ts";
 import { enabledZooKeeperPorts, ZOOKEEPER_PATHS, type ZooKeeperPort } from "./zookeeper.ts";

@@ -1,4 +1,5 @@
-/** Runs the reconcile Job's planner against Kafka during a preview, to find what the settings alone do not show. */
+/** Reads Kafka during a preview, to find what the settings alone do not show. It uses the reconcile Job's planner. */
+
 import { clusterWideBrokerConfig } from "../../components/brokers/config/serverProperties.ts";
 import { formatSettingPath } from "../../components/shared/settings/path.ts";
 import { findBrokerConfigChanges } from "../../components/topics/job/applyBrokerConfig.ts";
@@ -7,6 +8,10 @@ import { formatKafkaValue, formatLossRemedy, formatUnapprovedLoss } from "../../
 import { readActualTopics } from "../../components/topics/job/observe.ts";
 import type { UnapprovedLoss } from "../../components/topics/job/unapproved.ts";
 import { subjectOfLoss, topicOfLoss, UNDECLARED_TOPICS } from "../../components/topics/losses.ts";
+import { readClusterState } from "../../kafka/admin/clusterState.ts";
+import { findTopicsWithFewReplicas } from "../../kafka/admin/fewReplicas.ts";
+import { describeRestartDowntime } from "../../kafka/admin/restartDowntime.ts";
+import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
@@ -109,4 +114,26 @@ export async function compareWithKafka(
     ],
     warnings: unapproved.filter(({ isRefused }) => !isRefused).map(formatUnapprovedLoss),
   };
+}
+
+/**
+ * Returns warnings about the topics that lose writes during the restart. It never fails, because the restart Job lists
+ * them too.
+ * @param statefulSets the StatefulSets whose brokers restart
+ */
+export async function describeInterruptedTopics(
+  cluster: KafkaClusterClient,
+  planned: AppliedSettings,
+  statefulSets: readonly string[],
+): Promise<string[]> {
+  const brokers = listBrokers(planned);
+  const ids = brokers.filter(({ pool }) => statefulSets.includes(pool.statefulSet)).map(({ id }) => id);
+  // The plan already says that a single broker restarts with downtime.
+  if (ids.length === 0 || brokers.length === 1) return [];
+  try {
+    const { partitions } = await readClusterState(cluster);
+    return describeRestartDowntime(await findTopicsWithFewReplicas(cluster, partitions, ids));
+  } catch {
+    return [];
+  }
 }

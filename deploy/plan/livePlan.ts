@@ -1,6 +1,7 @@
 /**
  * Completes a plan with the values that Kafka really has. The program does not read Kafka itself, because plain `pulumi up`
- * would then approve values that nobody has seen. The modules that contact Kafka are loaded only if the reconcile Job will run.
+ * would then approve values that nobody has seen. The modules that contact Kafka are loaded only if the reconcile Job will run
+ * or brokers restart.
  */
 import { topicOfLoss } from "../../components/topics/losses.ts";
 import { completeCommands } from "../../kafka/values/commandLine.ts";
@@ -25,18 +26,28 @@ async function readKafka(
   const settings = findCachedPreview(result)?.settings;
   const timeoutMs = lookupTimeoutMs(options);
   const runsJob = result.steps.some(({ name }) => name === RECONCILE_JOB_RESOURCE);
-  if (!runsJob || settings === undefined || timeoutMs <= 0) return NOTHING_FOUND;
-  const listed = result.platformPlans?.find(({ name }) => name === undefined)?.losses.map(({ line }) => line) ?? [];
+  const plan = result.platformPlans?.find(({ name }) => name === undefined);
+  const restarting = (plan?.restarts.nodeSets ?? []).flatMap(({ role, restart, name }) =>
+    role === "brokers" && restart ? name : [],
+  );
+  if ((!runsJob && restarting.length === 0) || settings === undefined || timeoutMs <= 0) return NOTHING_FOUND;
+  const listed = plan?.losses.map(({ line }) => line) ?? [];
   try {
     const { earlier, running, planned } = restorePlannedSettings(settings);
-    const [{ withBrokerClient }, { compareWithKafka }, access] = await Promise.all([
+    const [{ withBrokerClient }, { compareWithKafka, describeInterruptedTopics }, access] = await Promise.all([
       import("../cluster/direct/brokerClient.ts"),
       import("./liveComparison.ts"),
       resolveAccess(result.stack, running, options),
     ]);
     return await withBrokerClient(
       { access, settings: running },
-      (cluster) => compareWithKafka(cluster, { earlier, planned, listed, mayCorrect }),
+      async (cluster) => {
+        const [found, interrupted] = await Promise.all([
+          runsJob ? compareWithKafka(cluster, { earlier, planned, listed, mayCorrect }) : NOTHING_FOUND,
+          describeInterruptedTopics(cluster, planned, restarting),
+        ]);
+        return { ...found, warnings: [...found.warnings, ...interrupted] };
+      },
       { timeoutMs, signal: options.signal },
     );
   } catch (error) {

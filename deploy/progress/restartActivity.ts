@@ -2,7 +2,7 @@
 import { type RestartOutdatedInput, restartOutdatedCommand } from "../../components/rollout/job/index.ts";
 import type { DeployedNodeSet } from "../../components/rollout/job/restart/outdated.ts";
 import { isPodOutdated } from "../../components/rollout/job/restart/revision.ts";
-import { pluralize, printable } from "../../kafka/values/messageText.ts";
+import { pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";
 import type { Activity } from "../engine/results.ts";
 import { countReadyPods, isReady, parseJobActivity, type Workload, type WorkloadPod } from "./activity.ts";
 
@@ -63,7 +63,7 @@ export function describeRestartJob({ sets, statefulSets, pods, log }: RestartObs
     stage: total > 1 ? `${stage} (${position} of ${total})` : stage,
     ...(waiting === undefined ? {} : { detail: waiting }),
   });
-  if (away.size > 0) return withPosition(`Restarting ${[...away].join(", ")}`, stopped.size);
+  if (away.size > 0) return withPosition(`Restarting ${summarizeList([...away])}`, stopped.size);
   if (left > 0)
     return waiting === undefined
       ? { detail: `${pluralize(left, "pod")} left to restart` }

@@ -25,7 +25,7 @@ import { findDueDeployment, summarizePending } from "./pending.ts";
 import { readZooKeeperQuorum, withMissingMembers } from "./quorum.ts";
 import { findRepairWarnings, readRepairView, summarizeRepair } from "./repair.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
-import { describeOutdatedPods } from "./restarts.ts";
+import { describeFailedRestarts, describeOutdatedPods } from "./restarts.ts";
 import { readSecretCertificates } from "./secretCertificates.ts";
 import { listPlatformPods, nodeRoleOf, readWorkloads } from "./workloads.ts";
 
@@ -145,6 +145,7 @@ export async function collectStatus(
           ...delivery.problems,
           ...explainKafkaFailures(kafka, nodes, context),
           ...missing.problems,
+          ...describeFailedRestarts(workloads, facts.deployment),
           ...failedJobs,
           ...describeUnfinishedDeployment(facts.deployment, context),
         ];

@@ -1,5 +1,5 @@
 /** Reads where the replicas are, and where running reassignments are moving them. */
-import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../client/connection.ts";
+import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient, type KafkaResponse } from "../client/connection.ts";
 import { describeErrorCode, TransientError } from "../client/retry.ts";
 import type { BrokerLocation, PartitionPlacement } from "./placement.ts";
 
@@ -39,9 +39,18 @@ export async function readClusterState(cluster: KafkaClusterClient, topics?: rea
   // as never started.
   const running = await cluster.call("controller", "ListPartitionReassignments", ADMIN_OPERATION_TIMEOUT_MS, null);
   if (running.errorCode !== 0) throw new TransientError(describeErrorCode(running.errorCode, running.errorMessage));
+  return readPlacement(cluster, topics, running.topics);
+}
+
+/** Like {@link readClusterState}, but needs no controller. By default no partition counts as being reassigned. */
+export async function readPlacement(
+  cluster: KafkaClusterClient,
+  topics?: readonly string[],
+  reassignments: KafkaResponse<"ListPartitionReassignments">["topics"] = [],
+): Promise<ClusterState> {
   const metadata = await cluster.call("any", "Metadata", topics ? [...topics] : null, false, false);
   const moving = new Map(
-    running.topics.flatMap(({ name, partitions }) =>
+    reassignments.flatMap(({ name, partitions }) =>
       partitions.map((partition) => [formatTopicPartition(name, partition.partitionIndex), partition] as const),
     ),
   );

@@ -1,4 +1,5 @@
 /** Works out the parts of a plan that follow from the previous deployment and the new settings. */
+
 import { createHash } from "node:crypto";
 import type { Settings } from "../../components/settings.ts";
 import { shortDigest } from "../../components/shared/digest.ts";
@@ -18,6 +19,7 @@ import { formatKsqldbMove } from "../state/indirectRestarts/ksqldb.ts";
 import { planPodChangesWithHistory } from "../state/interruptedPods.ts";
 import type { RolledOutTemplates } from "../state/livePods/sets.ts";
 import type { PreviousUpdate } from "../state/read.ts";
+import { planRollback } from "../state/rollback/obstacles.ts";
 import { formatTopicPlan } from "../state/topicPlan.ts";
 import { formatUserPlan } from "../state/userPlan.ts";
 import type { ChangedSetting, PlatformPlan } from "./types.ts";
@@ -52,9 +54,12 @@ export function planChanges(
   const { applied } = previous;
   const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
   if (applied === undefined || before === undefined || before instanceof Error) return NO_CHANGES;
+  const nodeSets = planPodChangesWithHistory(previous, applied, settings, rolledOut);
+  const rollback = planRollback(previous, settings, nodeSets);
   return {
     restarts: {
-      nodeSets: planPodChangesWithHistory(previous, applied, settings, rolledOut),
+      nodeSets,
+      ...(rollback && { rollback }),
       ksqldb: formatKsqldbMove(settings, rolledOut),
       later: formatCertificateRestarts(previous, settings, removed),
     },

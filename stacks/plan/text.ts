@@ -1,7 +1,9 @@
 /** Derives the text of a plan from its typed value. Nothing reads this text back to make a decision. */
+
 import { formatProblemBlock } from "../../components/shared/settings/problem.ts";
 import type { DeclaredRemovals } from "../state/removals.ts";
 import { formatRestartPlan } from "../state/restartPlan.ts";
+import { formatRollbackPlan } from "../state/rollback/obstacles.ts";
 import type { ChangedSetting, PlatformPlan, Restarts } from "./types.ts";
 
 /** The things that a deployment takes away, one per line. These lists are never shortened. */
@@ -44,8 +46,9 @@ export const formatPlanWarnings = (plan: PlatformPlan): string[] => [
   ...plan.warnings.map(formatProblemBlock),
 ];
 
-export const formatRestarts = ({ nodeSets, ksqldb, later }: Restarts): string[] => [
+export const formatRestarts = ({ nodeSets, rollback, ksqldb, later }: Restarts): string[] => [
   ...formatRestartPlan(nodeSets),
+  ...(rollback ? [formatRollbackPlan(rollback)] : []),
   ...ksqldb,
   ...later,
 ];

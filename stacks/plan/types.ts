@@ -2,10 +2,12 @@
  * The plan of one platform, as the program hands it to the deploy library. Every decision about a deployment reads this
  * value, and every text about it is derived from it. It is plain JSON data without secrets.
  */
+
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { ManualChange, ObjectReference, RunningReplicas } from "../state/manualEdits/types.ts";
 import type { RecordedHeldChange } from "../state/read.ts";
 import type { PodSetChange } from "../state/restartPlan.ts";
+import type { RollbackPlan } from "../state/rollback/obstacles.ts";
 
 export interface Loss {
   /** The line that people confirm, or copy into `allowDataLoss`. components/topics/losses.ts defines its form. */
@@ -39,6 +41,8 @@ export interface Removals {
 export interface Restarts {
   /** What happens to each StatefulSet of brokers, controllers or ZooKeeper members. */
   readonly nodeSets: readonly PodSetChange[];
+  /** Set if running pods of those StatefulSets get a new template. */
+  readonly rollback?: RollbackPlan;
   /** Describes a restart of ksqlDB's servers that no setting causes. */
   readonly ksqldb: readonly string[];
   /** Describes the restarts that follow days later, because a certificate changes. */

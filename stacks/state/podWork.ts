@@ -10,6 +10,7 @@ import { listLiveStatefulSets, type RolledOutTemplates } from "./livePods/sets.t
 import type { LiveKubernetesObject } from "./manualEdits/objects.ts";
 import type { PreviousUpdate } from "./read.ts";
 import type { PodSetChange } from "./restartPlan.ts";
+import { planRollback } from "./rollback/obstacles.ts";
 
 function toPodSetWork({ replicas: [existing], restart, interruption }: PodSetChange): PodSetWork {
   if (!restart) return { existing, restart: "none" };
@@ -51,7 +52,13 @@ export function planPodWork(
       return [change.name, { ...work, existing }];
     }),
   );
-  return { isResumed: mustRunJobs || isUnfinished(previous), needsWindow, sets };
+  const rollbackObstacle = planRollback(previous, settings, changes)?.obstacle;
+  return {
+    isResumed: mustRunJobs || isUnfinished(previous),
+    needsWindow,
+    ...(rollbackObstacle !== undefined && { rollbackObstacle }),
+    sets,
+  };
 }
 
 /**

@@ -21,8 +21,14 @@ export function tryFindPodSet(values: AppliedSettingsByPath, label: string): Lab
 export const podTemplateDigest = (values: AppliedSettingsByPath, label: string): string | undefined =>
   tryFindPodSet(values, label)?.digest;
 
+/** Returns the paths of the changed settings that may affect brokers, controllers or ZooKeeper. */
+export const listChangedNodeSettings = (before: AppliedSettingsByPath, after: AppliedSettingsByPath): string[] =>
+  Object.keys({ ...before, ...after })
+    .filter((path) => before[path] !== after[path] && !SECTIONS_WITHOUT_PODS.includes(parseSettingPath(path)[0] ?? ""))
+    .sort();
+
 /** Returns the settings `after`, with the values from `before` at the given paths. */
-function revertPaths(
+export function revertPaths(
   before: AppliedSettingsByPath,
   after: AppliedSettingsByPath,
   paths: readonly string[],
@@ -53,9 +59,7 @@ export function findRestartCauses(
   label: string,
 ): string[] {
   const digest = podTemplateDigest(after, label);
-  const changed = Object.keys({ ...before, ...after })
-    .filter((path) => before[path] !== after[path] && !SECTIONS_WITHOUT_PODS.includes(parseSettingPath(path)[0] ?? ""))
-    .sort();
+  const changed = listChangedNodeSettings(before, after);
   const irrelevant: string[] = [];
   const findRelevant = (paths: readonly string[], depth: number): readonly string[] => {
     if (podTemplateDigest(revertPaths(before, after, [...irrelevant, ...paths]), label) === digest) {

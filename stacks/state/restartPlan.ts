@@ -7,6 +7,7 @@ import { describePodSets, type PodSet } from "../../components/podTemplates.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import { hasPools } from "../../kafka/brokers/ids.ts";
+import { restartBatchSize } from "../../kafka/brokers/restartBatches.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import {
   type AppliedSettings,
@@ -35,7 +36,9 @@ export interface PodSetChange {
   readonly keptClaims?: readonly string[];
   /** Set if brokers of other pools keep running while these brokers restart. */
   readonly hasOtherPools?: true;
-  /** Whether every remaining pod is replaced, one at a time. */
+  /** Set if several of these brokers may restart at the same time. */
+  readonly batchSize?: number;
+  /** Whether every remaining pod is replaced. */
   readonly restart: boolean;
   /**
    * The setting changes that cause the restart, even if an interrupted deployment has already completed that restart.
@@ -74,6 +77,7 @@ export function planPodChanges(
   const previous = addSettingsMissingFromState(applied, next);
   const previousSettings = toAppliedSettings(previous);
   const [before, after] = [labelPodSets(previousSettings), labelPodSets(next)];
+  const batchSize = restartBatchSize(next);
   return listSetsInPlanOrder(before, after).map(({ role, label, name }): PodSetChange => {
     const [oldSet, newSet] = [before, after].map((sets) => sets.find((candidate) => candidate.label === label));
     const replicas = [oldSet?.replicas ?? 0, newSet?.replicas ?? 0] as const;
@@ -90,6 +94,7 @@ export function planPodChanges(
     const logLevels = role === "zookeeper" ? [] : changedLogLevels(previous, flattenAppliedSettings(next));
     return {
       ...set,
+      ...(role === "brokers" && batchSize > 1 && { batchSize }),
       restart,
       reasons,
       live: restart ? [] : [...changedProperties(oldSet.live, newSet.live), ...logLevels],
@@ -172,6 +177,7 @@ function formatPodSetChange({
   left,
   keptClaims = [],
   hasOtherPools,
+  batchSize,
   restart,
   reasons: because,
   live,
@@ -184,7 +190,8 @@ function formatPodSetChange({
   const remaining = left ?? started ?? kept;
   const start = `${kept - remaining === 1 ? "starts" : "start"} again after a manual scale-down`;
   const addition = `${after - before === 1 ? "is" : "are"} added${started === undefined ? "" : CONDITIONS.continued}`;
-  const how = remaining > 1 ? "restart, one at a time" : hasOtherPools ? "restarts" : "restarts, with downtime";
+  const pace = batchSize ? `one first and then up to ${batchSize} at a time that share no partition` : "one at a time";
+  const how = remaining > 1 ? `restart, ${pace}` : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const condition = interruption === undefined ? "" : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);

@@ -13,10 +13,12 @@ import {
   type RestartJobResult,
   runRestartJob,
 } from "../../../deploy/cluster/restart/job.ts";
+import { readInterruptedTopics } from "../../../deploy/cluster/restart/liveTopics.ts";
 import { readNodePods } from "../../../deploy/cluster/restart/nodePods.ts";
 import { formatRestartPlan, type PodSelection, planRestart } from "../../../deploy/cluster/restart/plan.ts";
 import { resolveStackAccess } from "../../../deploy/cluster/stackAccess.ts";
 import { createStatusContext } from "../../../deploy/status/context.ts";
+import { restartBatchSize } from "../../../kafka/brokers/restartBatches.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { SECOND_MS } from "../../../kafka/values/units.ts";
 import type { ConfirmationFlags } from "../confirm.ts";
@@ -39,7 +41,9 @@ export async function restartPods(
   const nodes = await readDeployedNodes({ stack, access, settings }, engine);
   // If the pods were read first, a Job that ends in between would leave a plan that it has already carried out.
   const running = await findRunningRestart(nodes);
-  const plan = planRestart(nodes, await readNodePods(nodes), input);
+  const all = await readNodePods(nodes);
+  const liveTopics = running ? undefined : await readInterruptedTopics(nodes, planRestart(nodes, all, input).pods);
+  const plan = planRestart(nodes, all, input, liveTopics);
 
   const { kubectl, command } = createStatusContext({ ...nodes, flags: engine.target, timeoutMs: SECOND_MS });
   const stopCommand = kubectl(`delete job -l ${oneOffSelector(RESTART_JOB_NAME)}`);
@@ -71,12 +75,12 @@ export async function restartPods(
     say("No pod is outdated, so nothing was changed.");
     return { report: { outcome: "unchanged", ...untouched } };
   }
-  say(formatRestartPlan(plan));
+  say(formatRestartPlan(plan, restartBatchSize(nodes.settings)));
   if (!(await confirm(`Restart ${pluralize(plan.pods.length, "pod")} of stack "${stack}" in context ${context}?`)))
     return { report: { outcome: "planned", ...untouched } };
   if (!input.yes) {
     const current = await readDeployedNodes({ stack, access, settings }, engine);
-    const currentPlan = planRestart(current, await readNodePods(current), input);
+    const currentPlan = planRestart(current, await readNodePods(current), input, liveTopics);
     assertRestartIsConfirmed({ nodes, plan }, { nodes: current, plan: currentPlan });
   }
   return watch(() => runRestartJob(nodes, plan.pods, say));

@@ -1,6 +1,7 @@
 /** Alerts on the cluster as a whole: brokers, controllers, partitions and replicas. */
 
 import { countBrokers } from "../../../kafka/brokers/ids.ts";
+import { restartBatchSize } from "../../../kafka/brokers/restartBatches.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { runningPodsQuery } from "../../shared/alert.ts";
 import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
@@ -10,18 +11,20 @@ import { AVAILABILITY_METRIC, ROLLING_RESTART_METRIC } from "./recordingRules.ts
 const MONTH_SECONDS = 30 * 86_400;
 
 /**
- * Returns a PromQL condition for a StatefulSet that has too few running pods. One pod may be missing during a rolling
+ * Returns a PromQL condition for a StatefulSet that has too few running pods. Some pods may be missing during a rolling
  * restart.
  * @param statefulSets the name of the StatefulSet, or the names of several that restart one after the other
  * @param up the query for the number of running pods, without labels
+ * @param batchSize how many pods restart at the same time
  */
 export const tooFewNodesExpr = (
   { of }: MonitoringQueryContext,
   statefulSets: string | readonly string[],
   up: string,
   expected: number,
+  batchSize = 1,
 ): string =>
-  `${up} < ${expected} - (max(${of(ROLLING_RESTART_METRIC, statefulSetMatcher([statefulSets].flat()))}) or vector(0))`;
+  `${up} < ${expected} - ${batchSize > 1 ? `${batchSize} * ` : ""}(max(${of(ROLLING_RESTART_METRIC, statefulSetMatcher([statefulSets].flat()))}) or vector(0))`;
 
 /**
  * Returns a PromQL clause that suppresses an alert until the first scrape, because the rules can be loaded minutes
@@ -56,6 +59,7 @@ export const CLUSTER_HEALTH_ALERTS = {
         brokerStatefulSetNames(query.stack),
         `(max(${query.of("kafka_brokers")}) or ${runningPodsQuery(query, "kafka")})`,
         threshold,
+        restartBatchSize(query.stack),
       ),
   },
   KafkaControllerDown: {

@@ -1,9 +1,9 @@
 /** Checks whether Kafka can tolerate losing all the data of one broker. */
 
 import { formatTopicPartition, type PartitionState, readClusterState } from "../../../kafka/admin/clusterState.ts";
+import { findTopicsWithFewReplicas } from "../../../kafka/admin/fewReplicas.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../kafka/client/quorum.ts";
-import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { expandBelowFreePercent } from "../../../kafka/diskHeadroom.ts";
 import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
@@ -39,11 +39,7 @@ export async function checkBrokerDataRedundancy(
 ): Promise<BrokerDataRedundancy> {
   const { brokers, partitions } = await readClusterState(cluster);
   const affected = partitions.filter(({ replicas }) => replicas.some((id) => ids.includes(id)));
-  const topicNames = (found: typeof affected) => [...new Set(found.map(({ topic }) => topic))];
-  const described = await describeTopicConfigs(cluster, topicNames(affected), [MIN_ISR_KEY]);
-  const minimum = new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
-  const single = topicNames(affected.filter(({ target }) => target.length < 2));
-  const tight = topicNames(affected.filter(({ topic, target }) => target.length <= (minimum.get(topic) ?? 1)));
+  const { single, strict } = await findTopicsWithFewReplicas(cluster, affected, ids);
 
   // Use the largest replica of each partition, because the broker's own replica may be lagging or offline.
   const sizes = new Map<string, number>();
@@ -69,7 +65,7 @@ export async function checkBrokerDataRedundancy(
       ...describeAll(
         `would reject writes with acks=all during the replacement; raise the replication factor above ${MIN_ISR_KEY} first`,
         "topic",
-        tight.filter((topic) => !single.includes(topic)),
+        strict,
       ),
       ...tooFull.map(
         (id) =>

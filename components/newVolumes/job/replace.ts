@@ -192,7 +192,7 @@ function volumeReplacementTarget(context: VolumeReplacementJobContext, input: Vo
     async choose(_candidates, pods) {
       const [next] = replacementQueue(brokers);
       const waiting = await findUnsteadiness(next);
-      return (waiting.length === 0 && pods.find(({ name }) => name === next?.name)) || waiting;
+      return waiting.length > 0 ? { waiting } : { batch: pods.filter(({ name }) => name === next?.name) };
     },
     async stop({ name }) {
       const broker = brokers.find((each) => each.name === name);

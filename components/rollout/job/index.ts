@@ -13,6 +13,7 @@ import type { DeployedNodeSet } from "./restart/outdated.ts";
 import type { RequestedPod } from "./restart/requested.ts";
 import type { NodeGroup } from "./restart/target.ts";
 import type { RestartWindowInput } from "./restart/window.ts";
+import type { RollbackInput } from "./rollback/rollback.ts";
 import type { BrokerLoadBalancers, LoadBalancersBeforeStart } from "./settle/loadBalancers.ts";
 import type { PostRolloutOptions } from "./settle/settle.ts";
 
@@ -49,11 +50,13 @@ export interface RestartOutdatedInput extends NodeGroup<DeployedNodeSet> {
   readonly listenerSecrets?: { readonly nextHosts: ListenerHosts; readonly isFirstStart: boolean } | undefined;
   /** Set only if the restart must begin in a maintenance window. */
   readonly window?: RestartWindowInput | undefined;
+  /** Set only if running pods get a new template. Rendered manifests lack it, because their tool would undo a rollback. */
+  readonly rollback?: RollbackInput | undefined;
 }
 
 export const restartOutdatedCommand = defineJsonCommand<RestartOutdatedInput>({
   name: "restart-outdated",
-  description: "After StatefulSets changed: restart their outdated pods, one at a time, and wait for new pods",
+  description: "After StatefulSets changed: restart their outdated pods, wait for new pods, and roll a failure back",
   run: async (input, context) => (await import("./restart/commands.ts")).restartOutdatedPods(input, context),
 });
 
@@ -67,7 +70,7 @@ export interface RestartRequestedInput {
 
 export const restartRequestedCommand = defineJsonCommand<RestartRequestedInput>({
   name: "restart",
-  description: "Restart the given pods of brokers, controllers or ZooKeeper, one at a time",
+  description: "Restart the given pods of brokers, controllers or ZooKeeper",
   run: async (input, context) => (await import("./restart/commands.ts")).restartRequestedPods(input, context),
 });
 

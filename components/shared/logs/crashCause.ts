@@ -7,7 +7,7 @@ const MAX_LINE_LENGTH = 240;
 /** The lines that explain a crash, with the most specific kind first. The start scripts print the first kind. */
 const CAUSE_PATTERNS = [
   /^refused: (.+)/,
-  /^(Unrecognized .+|Invalid .+|Error opening .+|Too small .+|Initial heap size .+)/,
+  /^(Terminating due to .+|Unrecognized .+|Invalid .+|Error opening .+|Too small .+|Initial heap size .+)/,
   /^(?:Caused by: |Exception in thread "[^"]*" )?(?:[a-z]\w*\.)+([\w$]*(?:Exception|Error): .+)/,
   /\b(?:ERROR|FATAL) (.+?)(?: \([\w.$]+\))?$/,
 ];

@@ -36,6 +36,17 @@ export const ranOutOfMemory = (status: ContainerStatus): boolean =>
 export const isCrashLooping = (status: ContainerStatus): boolean =>
   status.started !== true && (status.restartCount ?? 0) >= REPEATED_CRASHES && (lastExit(status)?.exitCode ?? 0) !== 0;
 
+/** The exit codes after SIGKILL and SIGTERM, which somebody else has sent. */
+const SIGNAL_EXIT_CODES = [137, 143];
+
+/** Returns how often the container has exited, if it failed by itself the last time, and otherwise 0. */
+export function countExitsUpToCrash(status: ContainerStatus): number {
+  const { exitCode = 0, reason } = lastExit(status) ?? {};
+  const isCrash = reason === "OOMKilled" || (exitCode !== 0 && !SIGNAL_EXIT_CODES.includes(exitCode));
+  // The kubelet counts a restart only when it starts the next container.
+  return isCrash ? (status.restartCount ?? 0) + (status.state?.running ? 0 : 1) : 0;
+}
+
 /** The kubelet, too, forgets earlier crashes once a container has run for ten minutes. */
 const STABLE_RUN_MS = 600_000;
 

@@ -23,7 +23,7 @@ export interface RunningRestart {
   readonly seconds: number;
 }
 
-export type RestartJobResult = Omit<RestartReport, "ignored">;
+export type RestartJobResult = Omit<RestartReport, "ignored" | "rollback">;
 
 /** Returns the restart that an earlier command has started, if it is still running. */
 export async function findRunningRestart({ access, settings }: DeployedNodes): Promise<RunningRestart | undefined> {

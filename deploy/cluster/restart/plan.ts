@@ -1,7 +1,9 @@
 /** Selects the pods that `restart` stops, and describes what that does to clients. */
+
 import { listPodRefs } from "../../../components/rollout/job/restart/target.ts";
 import type { NodeRole } from "../../../components/rollout/names.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { describeRestartDowntime, type TopicsWithFewReplicas } from "../../../kafka/admin/restartDowntime.ts";
 import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { alignTableRows, pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
@@ -29,8 +31,16 @@ const ROLE_NOUNS: Readonly<Record<NodeRole, string>> = {
 const SMALLEST_TOLERANT_QUORUM = 3;
 const LISTED_PODS = 12;
 
-/** @throws UsageError if a selected pod is not a node of the stack */
-export function planRestart(nodes: DeployedNodes, all: readonly ObservedPod[], selection: PodSelection): RestartPlan {
+/**
+ * @param liveTopics what Kafka has reported. By default the plan warns only about declared topics.
+ * @throws UsageError if a selected pod is not a node of the stack
+ */
+export function planRestart(
+  nodes: DeployedNodes,
+  all: readonly ObservedPod[],
+  selection: PodSelection,
+  liveTopics?: TopicsWithFewReplicas,
+): RestartPlan {
   const { pods: names = [], outdated = false } = selection;
   const known = all.map(({ name }) => name).sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   const unknown = names.find((name) => !known.includes(name));
@@ -44,13 +54,18 @@ export function planRestart(nodes: DeployedNodes, all: readonly ObservedPod[], s
   const pods = all.filter(
     ({ name, isOutdated }) => (names.length === 0 || names.includes(name)) && (!outdated || isOutdated),
   );
-  return { pods, warnings: pods.length === 0 ? [] : listWarnings(nodes, all, pods) };
+  return { pods, warnings: pods.length === 0 ? [] : listWarnings(nodes, all, pods, liveTopics) };
 }
 
 const applicable = (warnings: readonly (readonly [applies: boolean, text: string])[]): string[] =>
   warnings.filter(([applies]) => applies).map(([, text]) => text);
 
-function listWarnings(nodes: DeployedNodes, all: readonly ObservedPod[], pods: readonly ObservedPod[]): string[] {
+function listWarnings(
+  nodes: DeployedNodes,
+  all: readonly ObservedPod[],
+  pods: readonly ObservedPod[],
+  liveTopics: TopicsWithFewReplicas | undefined,
+): string[] {
   const { settings, groups, checks, isUnfinished } = nodes;
   const roles = new Set(pods.map(({ role }) => role));
   const areBrokersVoters = settings.coordination.mode === "kraft" && settings.controllers.mode === "combined";
@@ -63,7 +78,7 @@ function listWarnings(nodes: DeployedNodes, all: readonly ObservedPod[], pods: r
   });
   const blocking = all.filter((pod) => checks && roles.has(pod.role) && !pod.isReady && !pods.includes(pod));
   return [
-    ...(roles.has("brokers") ? listDowntimeWarnings(settings) : []),
+    ...(roles.has("brokers") ? listDowntimeWarnings(settings, liveTopics) : []),
     ...quorums,
     ...blocking.map(({ name, condition }) => `No running pod of its role can stop while ${name} ${condition}.`),
     ...applicable([
@@ -80,41 +95,43 @@ function listWarnings(nodes: DeployedNodes, all: readonly ObservedPod[], pods: r
   ];
 }
 
-function listDowntimeWarnings(settings: Settings): string[] {
+function listDowntimeWarnings(settings: Settings, live: TopicsWithFewReplicas | undefined): string[] {
   if (countBrokers(settings) === 1)
     return ["The stack has a single broker, so Kafka is unavailable while it restarts."];
+  if (live) return describeRestartDowntime(live);
   if (settings.kafka.replicationFactor === 1)
     return ["kafka.replicationFactor is 1, so partitions are unavailable while their broker restarts."];
   const topics = settings.topics.items.filter(({ state }) => state === "present");
-  const single = topics.filter(({ replicationFactor }) => replicationFactor === 1);
-  const strict = topics.filter(
-    (topic) => topic.replicationFactor > 1 && topic.minInSyncReplicas >= topic.replicationFactor,
-  );
-  const list = (some: typeof topics): string => summarizeList(some.map(({ name }) => name));
-  return applicable([
-    [
-      single.length > 0,
-      `Topics with replication factor 1 are unavailable while their broker restarts: ${list(single)}.`,
-    ],
-    [
-      strict.length > 0,
-      `Topics that need all replicas in sync reject writes with acks=all while a broker restarts: ${list(strict)}.`,
-    ],
-  ]);
+  const names = (isAffected: (topic: (typeof topics)[number]) => boolean): string[] =>
+    topics.filter(isAffected).map(({ name }) => name);
+  return describeRestartDowntime({
+    single: names(({ replicationFactor }) => replicationFactor === 1),
+    strict: names((topic) => topic.replicationFactor > 1 && topic.minInSyncReplicas >= topic.replicationFactor),
+  });
 }
 
-export function formatRestartPlan({ pods, warnings }: RestartPlan): string {
-  const rows = pods.map(({ name, role, condition, isOutdated }) => [
-    name,
-    ROLE_NOUNS[role],
-    isOutdated ? "outdated" : "current",
-    condition.replace(/^is /, ""),
-  ]);
+/** A longer table would push the warnings off the screen, so it lists only the pods that are not Ready or come first. */
+const MAX_ROWS = 20;
+
+/** @param batchSize how many brokers may restart at the same time */
+export function formatRestartPlan({ pods, warnings }: RestartPlan, batchSize = 1): string {
+  const shown = new Set([...pods].sort((a, b) => Number(a.isReady) - Number(b.isReady)).slice(0, MAX_ROWS));
+  const rows = pods
+    .filter((pod) => shown.has(pod))
+    .map(({ name, role, condition, isOutdated }) => [
+      name,
+      ROLE_NOUNS[role],
+      isOutdated ? "outdated" : "current",
+      condition.replace(/^is /, ""),
+    ]);
   const order =
     "The pods restart one at a time in this order, except that the active controller and ZooKeeper's leader are the last of their role.";
+  const batches = `After the first broker, up to ${batchSize} brokers of one zone restart together if they share no partition.`;
   return [
     ...alignTableRows([["POD", "ROLE", "TEMPLATE", "STATE"], ...rows]),
+    ...(pods.length > shown.size ? [`… and ${pluralize(pods.length - shown.size, "more pod")}`] : []),
     ...(pods.length > 1 ? [order] : []),
+    ...(batchSize > 1 && pods.filter(({ role }) => role === "brokers").length > 2 ? [batches] : []),
     ...warnings.map((warning) => `! ${warning}`),
   ].join("\n");
 }

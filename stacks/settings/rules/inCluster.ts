@@ -15,7 +15,15 @@ export const PREFLIGHT_RULE: OverridableRule & Pick<SettingsRule, "summary"> = {
     "A healthy Kafka node must restart only while its partitions and the quorum can spare it, and brokers must be drained only from a healthy cluster. Otherwise the deployment could stop writes or lose records.",
 };
 
-export const IN_CLUSTER_RULES = [PREFLIGHT_RULE] as const;
+export const ROLLED_BACK_RULE: typeof PREFLIGHT_RULE = {
+  id: "change-rolled-back",
+  overridable: true,
+  expires: true,
+  summary:
+    "An `unattended` stack must not deploy a pod template again that has failed and was rolled back, because each attempt stops a healthy pod. For other stacks, this is a warning.",
+};
+
+export const IN_CLUSTER_RULES = [PREFLIGHT_RULE, ROLLED_BACK_RULE] as const;
 
 /** The warnings of stacks/state/manualChanges.ts. They only report what a deployment does, so they cannot be overridden. */
 export const MANUAL_CHANGE_RULES = [

@@ -5668,6 +5668,34 @@ resources:
             - deployments/scale
           verbs:
             - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-restore-objects-list-0
+            - kafka-restore-objects-list-1
+          resources:
+            - secrets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-config
+            - kafka-config
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - patch
   kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-rollout-binding:
     parent: preflight
     provider: kubernetes

@@ -167,7 +167,8 @@ export class GateModel {
         this.#step(`brokers by ${id}`, () => {
           const all = ids.filter((one) => one !== id);
           const active = new Set(all.filter((one) => !this.#fenced.has(one)));
-          return { hosts: new Map(all.map((one) => [one, String(one)])), active, all: new Set(all) };
+          const partners = new Set(held().flatMap(({ replicas }) => replicas));
+          return { hosts: new Map(all.map((one) => [one, String(one)])), active, all: new Set(all), partners };
         }),
       peers: async (hosts) => {
         const answers = await Promise.all(

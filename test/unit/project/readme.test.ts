@@ -60,7 +60,9 @@ describe("README", function () {
   this.timeout(120_000);
 
   describe("shows a preview", () => {
-    const load = (set = {}) => loadTestSettings(settingsOfPage("README.md"), set).settings;
+    // A deployment turns the repair on for a new stack.
+    const load = (set = {}) =>
+      loadTestSettings(settingsOfPage("README.md"), { "repair.enabled": true, ...set }).settings;
 
     it("that begins as the command prints it, and includes the restarts", () => {
       const shown = outputShownFor(`preview ${STACK}`).split("\n\n");

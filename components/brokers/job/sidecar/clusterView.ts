@@ -181,7 +181,8 @@ export function createSidecarClusterReader(
       const active = known ? new Set(known.brokers.keys()) : areVotersKnown ? following : new Set(controllers);
       const holders = known?.held.flatMap(({ replicas }) => replicas) ?? [];
       const all = new Set([...controllers, ...active, ...holders].filter((id) => id !== node.id));
-      return { hosts: new Map([...addresses].filter(([id]) => all.has(id))), active, all };
+      const partners = known ? new Set([...controllers, ...holders]) : all;
+      return { hosts: new Map([...addresses].filter(([id]) => all.has(id))), active, all, partners };
     },
     peers: async (hosts) => {
       const states = await Promise.all(

@@ -16,6 +16,11 @@ export interface ClusterMembers {
    * with this node and may be restarting.
    */
   readonly all: ReadonlySet<number>;
+  /**
+   * The nodes that take turns with this node, because they share a partition with it or both are voters. Defaults to
+   * `all`.
+   */
+  readonly partners?: ReadonlySet<number>;
 }
 
 /** The state that a node remembers about a peer between checks. */

@@ -1,6 +1,6 @@
 /**
- * The gate that a node must pass before it stops. It lets one node through at a time, when the cluster can spare that
- * node. It also opens if the whole cluster is stopping, or after half of the grace period.
+ * The gate that a node must pass before it stops. It opens when the cluster can spare the node, and lets nodes that
+ * depend on each other through one at a time. It also opens if the whole cluster is stopping, or after half of the grace period.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SidecarClusterReader } from "./clusterView.ts";
@@ -124,19 +124,20 @@ export function createSafeShutdownGate(
   async function attemptStop(): Promise<Verdict> {
     if (!(await clusterView.serving())) return pass("the Kafka server is already down");
     const members = await clusterView.members();
+    const { all, partners = all } = members;
     const readPeers = async (): Promise<PeerStatesById> => {
       const peers = await clusterView.peers(members.hosts);
       history = updateLastPeerStates(history, members, peers, now());
       return peers;
     };
     const isClusterStopping = (peers: PeerStatesById) => isWholeClusterStopping(history, peers, now());
-    if (isClusterStopping(await readPeers()) || (members.all.size === 0 && !broker)) return shutdownVerdict();
+    if (isClusterStopping(await readPeers()) || (all.size === 0 && !broker)) return shutdownVerdict();
     await takeShutdownQueueTicket(ticket, readPeers);
     try {
       for (;;) {
         const peers = await readPeers();
         if (isClusterStopping(peers)) return await shutdownVerdict();
-        const ahead = peersAheadInShutdownQueue(id, ticket, peers);
+        const ahead = peersAheadInShutdownQueue(id, ticket, peers).filter((peer) => partners.has(peer));
         if (ahead.length === 0) return await checkSafeToStop(peers, members, readPeers);
         if (now() >= deadline) return wait(`nodes ${ahead.join(", ")} come first`);
         await pause(QUEUE_POLL_MS);
@@ -148,13 +149,16 @@ export function createSafeShutdownGate(
 
   async function checkSafeToStop(
     peers: PeerStatesById,
-    { all }: ClusterMembers,
+    { all, partners = all }: ClusterMembers,
     readPeers: () => Promise<PeerStatesById>,
   ): Promise<Verdict> {
     const up = availablePeerIds(peers);
     const reasons: string[] = [];
     if (broker) {
       const { held } = await clusterView.metadata();
+      const isNewPartner = (other: number): boolean => other !== id && !partners.has(other);
+      // This node has not queued behind a broker with which it has only just come to share a partition.
+      if (held.some(({ replicas }) => replicas.some(isNewPartner))) return wait("the broker's partitions have changed");
       const topics = topicsNeedingMinIsrCheck(id, up, held);
       const minIsr =
         topics.length === 0 ? new Map<string, number>() : await clusterView.minIsr(topics).catch(throwMinIsrUnknown);
@@ -166,7 +170,7 @@ export function createSafeShutdownGate(
     if (reasons.length > 0) return wait([...reasons, ...silentPeerReasons(all, peers)].join("; "));
     // A node that timed out skips the queue, so it may have passed its gate while we queried the broker.
     const gone = [...(await readPeers()).values()].filter(
-      ({ id: peerId, passed }) => passed && peers.get(peerId)?.passed !== true,
+      ({ id: peerId, passed }) => passed && partners.has(peerId) && peers.get(peerId)?.passed !== true,
     );
     if (gone.length > 0) return wait(`nodes ${gone.map((peer) => peer.id).join(", ")} have just been allowed to stop`);
     // Set this before releasing the ticket, so that the next node treats this node as gone.

@@ -5,16 +5,22 @@ import type { AgentCommandContext } from "../../../shared/runtime/agentCommand.t
 import { createInClusterApiClient } from "../../../shared/runtime/apiServer.ts";
 import type { AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
-import { guardedByLease, openLease, runWithLease } from "../../../shared/runtime/lease.ts";
+import { guardedByLease, openLease, readLeaseHolder, runWithLease } from "../../../shared/runtime/lease.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
 import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
+import { restartOrRollBack } from "../rollback/rollback.ts";
 import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
-import { type RestartResult, WINDOW_CLOSED } from "./loop.ts";
-import { selectOutdatedPods } from "./outdated.ts";
+import { WINDOW_CLOSED } from "./loop.ts";
 import { drainRemovedPods } from "./removedPods.ts";
 import { selectRequestedPods } from "./requested.ts";
-import { RESTART_REQUEST_TIMEOUT_MS, reportMissedWindow, reportRestart, restartGroups } from "./restart.ts";
+import {
+  type DeploymentRestartResult,
+  RESTART_REQUEST_TIMEOUT_MS,
+  reportMissedWindow,
+  reportRestart,
+  restartGroups,
+} from "./restart.ts";
 import { RESTART_RUNBOOK } from "./runbook.ts";
 import { findPods, listPodRefs } from "./target.ts";
 import { createRestartWindow } from "./window.ts";
@@ -22,12 +28,11 @@ import { createRestartWindow } from "./window.ts";
 const SECRETS_CHECK_MS = 30_000;
 
 export async function restartOutdatedPods(
-  { checks, remainingBrokers, listenerSecrets, window, ...group }: RestartOutdatedInput,
+  { checks, remainingBrokers, listenerSecrets, window, rollback: rollbackInput, ...group }: RestartOutdatedInput,
   context: AgentCommandContext,
 ): Promise<AgentExitCode> {
   const { env, deadline, out } = context;
   const api = createInClusterApiClient(env);
-  const select = () => selectOutdatedPods(api, group.sets);
   const result = await runDeploymentStep(
     context,
     async (cluster, lease) => {
@@ -42,7 +47,12 @@ export async function restartOutdatedPods(
       };
       if (remainingBrokers !== undefined)
         await drainRemovedPods(restartContext, group.sets, remainingBrokers, deadline);
-      return restartGroups(restartContext, [group], select, deadline);
+      return restartOrRollBack(
+        { ...restartContext, job: readLeaseHolder(env)?.uid ?? "" },
+        group,
+        rollbackInput,
+        deadline,
+      );
     },
     RESTART_REQUEST_TIMEOUT_MS,
   );
@@ -54,7 +64,7 @@ export async function restartOutdatedPods(
 export async function reportDeployedPods(
   context: ListenerSecretsContext,
   { sets, checks, listenerSecrets }: Pick<RestartOutdatedInput, "sets" | "checks" | "listenerSecrets">,
-  result: RestartResult,
+  result: DeploymentRestartResult,
   out: Reporter,
 ): Promise<AgentExitCode> {
   const warnings = result.ignored.length > 0 ? [`${result.ignored.join("; ")}; see ${RESTART_RUNBOOK}`] : [];

@@ -22,6 +22,7 @@ export interface PodHistory {
 }
 
 function faultPatience({ fault, required }: NodePod, { initialFault, isLastHope }: PodHistory): number {
+  if (fault === "node-lost") return 0;
   if (required === "added")
     return fault === "failing" ? ADDED_POD_CRASH_MS : fault === "rejected" ? FAULT_MS : RECOVERY_MS;
   if (isLastHope === true && required === undefined) return RECOVERY_MS;
@@ -30,7 +31,7 @@ function faultPatience({ fault, required }: NodePod, { initialFault, isLastHope 
 }
 
 /**
- * Returns whether to stop waiting for a pod. A server that runs is given all the time that it needs to catch up.
+ * Returns whether to stop waiting for a pod. For a server that is catching up, progress.ts decides.
  * @param startTimeout how long a pod may take to stop, to download its images and to start its server
  */
 export function isStuck(pod: NodePod, history: PodHistory, startTimeout: number): boolean {

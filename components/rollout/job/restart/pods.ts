@@ -27,7 +27,12 @@ export async function explainPodStatus(
 ): Promise<PodStatus> {
   const status = readPodStatus(pod);
   if (pod !== undefined && status.fault === "unschedulable" && (await isGettingNode(api, pod)))
-    return { ...status, fault: undefined, condition: "is waiting for a Kubernetes node that is being prepared" };
+    return {
+      ...status,
+      fault: undefined,
+      isBusy: true,
+      condition: "is waiting for a Kubernetes node that is being prepared",
+    };
   const since = pod === undefined ? missingSince : status.unreadySince;
   const isExplained = status.isServing || status.fault !== undefined || pod?.metadata.deletionTimestamp !== undefined;
   if (isExplained || since === undefined || Date.now() - since < EXPLAIN_AFTER_MS) return status;
@@ -36,10 +41,10 @@ export async function explainPodStatus(
     const rejection = warnings.findLast(({ message }) => message.includes(name))?.message;
     return rejection ? { ...status, fault: "rejected", condition: `cannot be created: ${rejection}` } : status;
   }
-  const warning = (await readEvents(api, `involvedObject.uid=${pod.metadata.uid},type=Warning,reason!=Unhealthy`)).at(
-    -1,
-  );
-  return warning ? { ...status, condition: `${status.condition}: ${warning.message}` } : status;
+  const ofPod = `involvedObject.uid=${pod.metadata.uid}`;
+  const warning = (await readEvents(api, `${ofPod},type=Warning,reason!=Unhealthy`)).at(-1);
+  const isBusy = status.isBusy === true || (await readEvents(api, `${ofPod},type=Normal`)).at(-1)?.reason === "Pulling";
+  return { ...status, isBusy, condition: warning ? `${status.condition}: ${warning.message}` : status.condition };
 }
 
 /** The reasons of the events with which Cluster Autoscaler and Karpenter announce a Kubernetes node for a pod. */

@@ -15,7 +15,7 @@ export const selectRequestedPods =
     Promise.resolve(
       pods.map(({ name, pod }) => {
         const request = requested.find((each) => each.name === name);
-        if (request === undefined) return {};
+        if (request === undefined) return { isSkipped: true };
         const restartReason = request.uid === pod?.metadata.uid ? "a restart was requested" : undefined;
         return { restartReason, required: "changed", mayStopUnready: true };
       }),

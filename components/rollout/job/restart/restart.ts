@@ -8,8 +8,19 @@ import { type RestartResult, runRestartLoop } from "./loop.ts";
 import { RESTART_RUNBOOK } from "./runbook.ts";
 import { type NodeGroup, NodeGroupTarget, type NodeSetRef, type PodSelector, type RestartContext } from "./target.ts";
 
+export interface RollbackOutcome {
+  readonly isRolledBack: boolean;
+  /** Sentences about the state in which the Job leaves the StatefulSets. */
+  readonly lines: readonly string[];
+}
+
+export interface DeploymentRestartResult extends RestartResult {
+  /** Set if the restart has failed. */
+  readonly rollback?: RollbackOutcome;
+}
+
 /** The report that `--json` prints. */
-export interface RestartReport extends RestartResult {
+export interface RestartReport extends DeploymentRestartResult {
   readonly outcome: "restarted" | "unchanged" | "failed";
 }
 
@@ -23,11 +34,11 @@ export async function restartGroups<Set extends NodeSetRef>(
   selectorFor: (group: NodeGroup<Set>) => PodSelector<Set>,
   deadline: number,
 ): Promise<RestartResult> {
-  const { checks, say } = context;
+  const { checks, say, clock } = context;
   let total: RestartResult = { restarted: [], pending: [], problems: [], ignored: [] };
   for (const group of groups) {
     const target = new NodeGroupTarget(context, group, selectorFor(group));
-    const result = await runRestartLoop(target, { deadline, startTimeout: group.startTimeout, checks, say });
+    const result = await runRestartLoop(target, { deadline, startTimeout: group.startTimeout, checks, say, clock });
     const restarted = [...total.restarted, ...result.restarted];
     total = { ...result, restarted, ignored: [...total.ignored, ...result.ignored] };
     if (result.problems.length > 0) break;
@@ -36,15 +47,20 @@ export async function restartGroups<Set extends NodeSetRef>(
 }
 
 /** Reports a run that has ended because no running pod may stop after the maintenance window. */
-export function reportMissedWindow(result: RestartResult, maintenance: Maintenance, out: Reporter): AgentExitCode {
+export function reportMissedWindow(
+  result: DeploymentRestartResult,
+  maintenance: Maintenance,
+  out: Reporter,
+): AgentExitCode {
   out.document({ outcome: "failed", ...result } satisfies RestartReport);
   const now = new Date(Date.now());
   const next = formatWindowTime(maintenance, nextWindowStart(maintenance, now) ?? now);
   out.error("x The maintenance window closed before the restart could begin, so no running pod was restarted.");
-  out.error(
-    "x Until the next deployment, a pod that is lost returns with the new pod template. Outside a window, `up` restores " +
-      "the old template, or finishes the restart if a pod already has the new template.",
-  );
+  for (const line of result.rollback?.lines ?? []) out.error(`x ${line}`);
+  if (result.rollback?.isRolledBack !== true)
+    out.error(
+      "x Outside a window, `up` restores the old template, or finishes the restart if a pod already has the new template.",
+    );
   out.error(
     `failed: the next window opens on ${next}. Deploy again then, or restart at once with \`${commandLine("up <stack> --now")}\``,
   );
@@ -52,8 +68,12 @@ export function reportMissedWindow(result: RestartResult, maintenance: Maintenan
 }
 
 /** @param failure what a failure means if no pod is left to restart */
-export function reportRestart(result: RestartResult, out: Reporter, failure = "not all pods are Ready"): AgentExitCode {
-  const { restarted, pending, problems, ignored } = result;
+export function reportRestart(
+  result: DeploymentRestartResult,
+  out: Reporter,
+  failure = "not all pods are Ready",
+): AgentExitCode {
+  const { restarted, pending, problems, ignored, rollback } = result;
   const outcome = problems.length > 0 ? "failed" : restarted.length > 0 ? "restarted" : "unchanged";
   out.document({ outcome, ...result } satisfies RestartReport);
   if (outcome !== "failed") {
@@ -61,8 +81,9 @@ export function reportRestart(result: RestartResult, out: Reporter, failure = "n
     out.line(restarted.length > 0 ? `Restarted ${pluralize(restarted.length, "pod")}.` : "No pod had to restart.");
     return AGENT_EXIT_CODES.ok;
   }
-  for (const problem of problems) out.error(`x ${problem}`);
-  const consequence = pending.length > 0 ? `the restart has stopped before ${summarizeList(pending)}` : failure;
+  for (const problem of [...problems, ...(rollback?.lines ?? [])]) out.error(`x ${problem}`);
+  const stopped = pending.length > 0 ? `the restart has stopped before ${summarizeList(pending)}` : failure;
+  const consequence = rollback?.isRolledBack ? "the restart was rolled back" : stopped;
   out.error(`failed: ${consequence}. Correct the cause and run the command again; see ${RESTART_RUNBOOK}`);
   return AGENT_EXIT_CODES.failed;
 }

@@ -4,16 +4,21 @@
  */
 
 import { UnsupportedApiError } from "@platformatic/kafka";
-import { formatTopicPartition } from "../../../../kafka/admin/clusterState.ts";
-import type { KafkaClusterClient, KafkaResponse } from "../../../../kafka/client/connection.ts";
+import {
+  type ClusterState,
+  formatTopicPartition,
+  type LiveBroker,
+  type PartitionState,
+} from "../../../../kafka/admin/clusterState.ts";
+import { readMinIsr } from "../../../../kafka/admin/fewReplicas.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeError, describeErrorCode, TransientError } from "../../../../kafka/client/retry.ts";
-import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
-import { MIN_ISR_KEY } from "../../../../kafka/properties.ts";
 import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { brokerStopBlockers, MAX_QUORUM_LAG_MS, topicsNeedingMinIsrCheck } from "../../../brokers/job/sidecar/rules.ts";
 import { formatBrokerIds } from "../reassign/remaining.ts";
+import type { PartitionsByBroker } from "./batch.ts";
 
 export interface ControllerState {
   /** The node id of the active controller. */
@@ -54,61 +59,59 @@ export const readLiveBrokerIds = async (cluster: KafkaClusterClient): Promise<nu
   (await cluster.call("any", "Metadata", [], false, false)).brokers.map(({ nodeId }) => nodeId);
 
 /**
- * Returns the reasons why a broker must not stop now. All other replicas of its partitions must be in sync.
+ * Returns the reasons why the partitions of a broker cannot spare it now. All their other replicas must be in sync.
  * @param declaredIds the brokers of the stack. Replicas on any other broker never catch up, so only
  * `min.insync.replicas` applies to their partitions.
  */
-export async function findBrokerBlockers(
-  cluster: KafkaClusterClient,
+export function findLaggingReplicas(
   id: number,
-  declaredIds: readonly number[],
-): Promise<string[]> {
-  const { brokers, topics } = await cluster.call("any", "Metadata", null, false, false);
-  const held = topics.flatMap(({ name, partitions }) =>
-    partitions
-      .filter(({ replicaNodes }) => replicaNodes.includes(id))
-      .map(({ partitionIndex: partition, leaderId: leader, replicaNodes: replicas, isrNodes: isr }) => ({
-        topic: name ?? "",
-        partition,
-        leader,
-        replicas,
-        isr,
-      })),
-  );
-  const otherIds = declaredIds.filter((other) => other !== id);
-  const laggingIds = ({ replicas, isr }: (typeof held)[number]): number[] =>
-    replicas.filter((replica) => otherIds.includes(replica) && !isr.includes(replica));
-  const short = held.filter((replica) => laggingIds(replica).length > 0);
-  if (short.length > 0) {
-    const behind = formatBrokerIds([...new Set(short.flatMap(laggingIds))].sort((a, b) => a - b));
-    const names = summarizeList(short.map(({ topic, partition }) => formatTopicPartition(topic, partition)));
-    return [`${pluralize(short.length, "partition")} out of sync on ${behind}: ${names}`];
-  }
-  const up = new Set(brokers.map(({ nodeId }) => nodeId));
-  const missing = otherIds.filter((other) => !up.has(other));
-  if (missing.length > 0) return [`Kafka does not list ${formatBrokerIds(missing)} as running`];
-  const minIsr = await readMinIsr(cluster, topicsNeedingMinIsrCheck(id, up, held));
-  const others = brokers.filter(({ nodeId }) => otherIds.includes(nodeId));
-  return [...brokerStopBlockers(id, up, held, minIsr), ...(await findSilentBrokers(cluster, others))];
+  held: readonly PartitionState[],
+  declaredIds: ReadonlySet<number>,
+): string[] {
+  const laggingIds = ({ replicas, isr }: PartitionState): number[] =>
+    replicas.filter((replica) => replica !== id && declaredIds.has(replica) && !isr.includes(replica));
+  const describe = (partitions: readonly PartitionState[], state: string): string[] => {
+    if (partitions.length === 0) return [];
+    const brokers = formatBrokerIds([...new Set(partitions.flatMap(laggingIds))].sort((a, b) => a - b));
+    const names = summarizeList(partitions.map(({ topic, partition }) => formatTopicPartition(topic, partition)));
+    return [`${pluralize(partitions.length, "partition")} ${state} ${brokers}: ${names}`];
+  };
+  const short = held.filter((partition) => laggingIds(partition).length > 0);
+  const [moving, behind] = [short.filter(({ moving }) => moving), short.filter(({ moving }) => !moving)];
+  return [...describe(behind, "out of sync on"), ...describe(moving, "being reassigned to")];
 }
 
-async function readMinIsr(cluster: KafkaClusterClient, topics: readonly string[]): Promise<Map<string, number>> {
-  const described = topics.length === 0 ? [] : await describeTopicConfigs(cluster, topics, [MIN_ISR_KEY]);
-  return new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
+/**
+ * Returns the reasons why brokers that share no partition must not stop now, although no replica is lagging.
+ * @param declaredIds see {@link findLaggingReplicas}
+ */
+export async function findBatchBlockers(
+  cluster: KafkaClusterClient,
+  { brokers }: ClusterState,
+  batch: PartitionsByBroker,
+  declaredIds: ReadonlySet<number>,
+): Promise<string[]> {
+  const up = new Set(brokers.map(({ id }) => id));
+  const missing = [...declaredIds].filter((id) => !batch.has(id) && !up.has(id));
+  if (missing.length > 0) return [`Kafka does not list ${formatBrokerIds(missing)} as running`];
+  const topics = [...batch].flatMap(([id, held]) => topicsNeedingMinIsrCheck(id, up, held));
+  const minIsr = await readMinIsr(cluster, [...new Set(topics)]);
+  const others = brokers.filter(({ id }) => declaredIds.has(id) && !batch.has(id));
+  return [
+    ...[...batch].flatMap(([id, held]) => brokerStopBlockers(id, up, held, minIsr)),
+    ...(await findSilentBrokers(cluster, others)),
+  ];
 }
 
 /**
  * Kafka lists a broker that was killed as in sync until its session expires. Connecting by name also shows that DNS no
  * longer returns the previous address of a restarted broker, which is about to become a leader.
  */
-async function findSilentBrokers(
-  cluster: KafkaClusterClient,
-  brokers: KafkaResponse<"Metadata">["brokers"],
-): Promise<string[]> {
-  const answers = brokers.map(({ nodeId, host, port }) =>
+async function findSilentBrokers(cluster: KafkaClusterClient, brokers: readonly LiveBroker[]): Promise<string[]> {
+  const answers = brokers.map(({ id, host, port }) =>
     cluster.call({ host, port }, "Metadata", [], false, false).then(
       () => [],
-      (error: unknown) => [`broker ${nodeId} does not answer: ${describeError(error)}`],
+      (error: unknown) => [`broker ${id} does not answer: ${describeError(error)}`],
     ),
   );
   return (await Promise.all(answers)).flat();

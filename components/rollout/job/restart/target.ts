@@ -2,15 +2,16 @@
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeError, isTransientError } from "../../../../kafka/client/retry.ts";
 import type { ApiServerClient } from "../../../shared/runtime/apiServer.ts";
-import type { OperationsLease } from "../../../shared/runtime/lease.ts";
+import { LeaseLostError, type OperationsLease } from "../../../shared/runtime/lease.ts";
 import type { NodeRole } from "../../names.ts";
 import { readEnsembleState } from "../preflight/ensemble.ts";
+import { BrokerRestart } from "./brokers.ts";
 import { returnLeadership } from "./leadership.ts";
 import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
-import { type RestartTarget, WINDOW_CLOSED } from "./loop.ts";
+import { type Choice, type Clock, type RestartTarget, WINDOW_CLOSED } from "./loop.ts";
 import type { NodePod, PodJson, PodStatus } from "./nodePod.ts";
 import { deletePod, evictPod, explainPodStatus, isEvictionUnsupported, readPod } from "./pods.ts";
-import { findBrokerBlockers, findVoterBlockers, readControllerState, readLiveBrokerIds } from "./safety.ts";
+import { findVoterBlockers, readControllerState, readLiveBrokerIds } from "./safety.ts";
 
 /** A StatefulSet, whose pods are `<name>-0` to `<name>-<replicas - 1>`. */
 export interface NodeSetRef {
@@ -29,6 +30,8 @@ export interface NodeGroup<Set extends NodeSetRef = NodeSetRef> {
   readonly members?: readonly string[] | undefined;
   /** How long a pod may take to stop, to download its images and to start its server, in milliseconds. */
   readonly startTimeout: number;
+  /** How many brokers may stop together. Defaults to 1. */
+  readonly batchSize?: number | undefined;
 }
 
 export interface FoundPod<Set extends NodeSetRef = NodeSetRef> {
@@ -41,7 +44,7 @@ export interface FoundPod<Set extends NodeSetRef = NodeSetRef> {
 /** Decides in each round which pods must restart and which must become Ready. It returns one entry for each pod. */
 export type PodSelector<Set extends NodeSetRef = NodeSetRef> = (
   pods: readonly FoundPod<Set>[],
-) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready" | "isUrgent">[]>;
+) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready" | "isUrgent" | "isSkipped">[]>;
 
 /** The maintenance window in which a restart must begin. */
 export interface RestartWindow {
@@ -60,6 +63,8 @@ export interface RestartContext extends Pick<ListenerSecretsContext, "readSideca
   /** By default the restart may begin at any time. */
   readonly window?: RestartWindow | undefined;
   readonly say: (line: string) => void;
+  /** Defaults to the system clock. */
+  readonly clock?: Clock | undefined;
 }
 
 /** A kubelet that has just restarted reports healthy servers as not started. */
@@ -71,7 +76,7 @@ const READINESS_DELAY_MS = 30_000;
 /** A broker that has just started may reject a valid password. */
 const PERMANENT_ERROR_MS = 60_000;
 /** Lets clients and followers find the new leaders, so that one pause of a producer does not run into the next. */
-const AFTER_ELECTION_MS = 3_000;
+const AFTER_ELECTION_MS = 1_000;
 
 /** Returns the pods with the highest ordinal of each StatefulSet first. */
 export const listPodRefs = <Set extends NodeSetRef>(sets: readonly Set[]): Omit<FoundPod<Set>, "pod">[] =>
@@ -93,8 +98,12 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   readonly #ids = new Map<string, number>();
   readonly #missingSince = new Map<string, number>();
   readonly #listenerSecrets: ListenerSecretGuard;
+  /** Set if the pods are several brokers that Kafka can be asked about. */
+  readonly #brokers: BrokerRestart | undefined;
   /** The pods as the current round has read them. */
   #found: readonly FoundPod<Set>[] = [];
+  /** Whether this run has found a pod to restart, and therefore holds the Lease. */
+  #hasWork = false;
   #rejectedSince: number | undefined;
   #electedAt = 0;
   /** Since when all pods have been Ready without an answer about the quorum. */
@@ -107,6 +116,8 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     this.#listenerSecrets = new ListenerSecretGuard(context);
     for (const { name, set, ordinal } of listPodRefs(group.sets))
       if (set.firstId !== undefined) this.#ids.set(name, set.firstId + ordinal);
+    const hasPeers = group.role === "brokers" && this.#ids.size > 1;
+    this.#brokers = hasPeers ? new BrokerRestart(context.cluster, [...this.#ids.values()], context.say) : undefined;
   }
 
   async readPods(): Promise<NodePod[]> {
@@ -115,7 +126,10 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     this.#found = found;
     const selected = await this.#select(found);
     // Hold the Lease while waiting too, because a rebalance would otherwise keep the replicas out of sync.
-    if (selected.some(({ restartReason }) => restartReason !== undefined)) await lease.confirm();
+    if (selected.some(({ restartReason }) => restartReason !== undefined)) {
+      await lease.confirm();
+      this.#hasWork = true;
+    }
     return Promise.all(
       found.map(async (each, index): Promise<NodePod> => {
         const pod = { name: each.name, ...(await this.#readStatus(each)), ...selected[index] };
@@ -137,9 +151,11 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   }
 
   /** A server that runs is down only if Kafka or ZooKeeper confirms that the cluster does without it. */
-  async #isDown({ name, isServing, fault, unreadySince = Date.now() }: NodePod): Promise<boolean> {
+  async #isDown(pod: NodePod): Promise<boolean> {
+    const { name, isServing, isBusy, fault, lastCrash, unreadySince = Date.now() } = pod;
     const unreadyFor = Date.now() - unreadySince;
-    if (!isServing) return fault !== undefined || unreadyFor >= NOT_SERVING_MS;
+    const hasExited = lastCrash !== undefined && isBusy === false;
+    if (!isServing) return fault !== undefined || hasExited || unreadyFor >= NOT_SERVING_MS;
     if (unreadyFor < NOT_READY_MS) return false;
     if (this.#group.role !== "brokers") return fault === undefined;
     const id = this.#ids.get(name);
@@ -155,28 +171,30 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     return this.#listenerSecrets.findRefusals(this.#found);
   }
 
-  async choose(candidates: readonly NodePod[], pods: readonly NodePod[]): Promise<NodePod | string[]> {
+  async choose(candidates: readonly NodePod[], pods: readonly NodePod[]): Promise<Choice> {
     const [first] = candidates;
-    if (first === undefined) return [];
+    if (first === undefined) return { waiting: [] };
+    const firstAlone = { batch: [first] };
     // Nothing can cover for the only pod of a role, and it may not accept the port or the password of the new settings.
-    if (!this.#context.checks || pods.length === 1) return first;
+    if (!this.#context.checks || pods.length === 1) return firstAlone;
     if (this.#group.role === "zookeeper") return this.#chooseMember(candidates, first);
-    if (this.#ids.size === 0) return first;
-    if (Date.now() - this.#electedAt < AFTER_ELECTION_MS) return [];
+    if (this.#ids.size === 0) return firstAlone;
+    if (Date.now() - this.#electedAt < AFTER_ELECTION_MS) return { waiting: [] };
     try {
-      const choice = await this.#chooseKafkaNode(candidates, first);
+      const choice = await this.#chooseKafkaNodes(candidates, first, pods);
       this.#rejectedSince = undefined;
       this.#unconfirmedSince = undefined;
       return choice;
     } catch (error) {
-      if (this.#group.role === "controllers" && (await this.#mayRelyOnReadiness(pods))) return first;
+      if (error instanceof LeaseLostError) throw error;
+      if (this.#group.role === "controllers" && (await this.#mayRelyOnReadiness(pods))) return firstAlone;
       if (this.#group.role === "brokers" && this.#isPortClosed(error, pods)) {
         this.#context.say("All brokers are Ready, but refuse connections to the client port, so readiness decides.");
-        return first;
+        return firstAlone;
       }
       this.#rejectedSince = isTransientError(error) ? undefined : (this.#rejectedSince ?? Date.now());
       if (Date.now() - (this.#rejectedSince ?? Date.now()) >= PERMANENT_ERROR_MS) throw error;
-      return [`Kafka does not show whether ${first.name} may stop: ${describeError(error)}`];
+      return { waiting: [`Kafka does not show whether ${first.name} may stop: ${describeError(error)}`] };
     }
   }
 
@@ -199,29 +217,47 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     return Date.now() - (this.#unconfirmedSince ?? Date.now()) >= READINESS_DELAY_MS;
   }
 
-  /** The active controller restarts last, so that there is only one election. */
-  async #chooseKafkaNode(candidates: readonly NodePod[], first: NodePod): Promise<NodePod | string[]> {
-    const { cluster } = this.#context;
-    const controllers = await readControllerState(cluster);
-    const next = candidates.find(({ name }) => this.#ids.get(name) !== controllers.leader) ?? first;
-    const id = this.#ids.get(next.name) ?? -1;
-    const blockers = [
-      ...findVoterBlockers(id, controllers),
-      ...(this.#group.role === "brokers" ? await findBrokerBlockers(cluster, id, [...this.#ids.values()]) : []),
-    ];
-    return blockers.length > 0 ? blockers : next;
+  #idOf({ name }: NodePod): number {
+    return this.#ids.get(name) ?? -1;
   }
 
-  async #chooseMember(candidates: readonly NodePod[], first: NodePod): Promise<NodePod | string[]> {
+  /** The active controller restarts last, so that there is only one election. */
+  async #chooseKafkaNodes(candidates: readonly NodePod[], first: NodePod, pods: readonly NodePod[]): Promise<Choice> {
+    const controllers = await readControllerState(this.#context.cluster);
+    const followers = candidates.filter((pod) => this.#idOf(pod) !== controllers.leader);
+    const [next = first] = followers;
+    if (this.#brokers === undefined) {
+      const waiting = findVoterBlockers(this.#idOf(next), controllers);
+      return waiting.length > 0 ? { waiting } : { batch: [next] };
+    }
+    const set = this.#found.find(({ name }) => name === next.name)?.set;
+    const podsOfSet = new Set(this.#found.flatMap((found) => (found.set === set ? found.name : [])));
+    const isInSet = ({ name }: NodePod): boolean => podsOfSet.has(name);
+    const hasRestarted = (pod: NodePod): boolean => pod.isReady && pod.restartReason === undefined && !pod.isSkipped;
+    return this.#brokers.choose({
+      candidates: (followers.length > 0 ? followers : [first])
+        .filter(isInSet)
+        .map((pod) => ({ pod, id: this.#idOf(pod) })),
+      pendingIds: pods.filter(({ restartReason }) => restartReason !== undefined).map((pod) => this.#idOf(pod)),
+      controllers,
+      batchSize: this.#group.batchSize ?? 1,
+      restartedIds: pods.filter((pod) => isInSet(pod) && hasRestarted(pod)).map((pod) => this.#idOf(pod)),
+    });
+  }
+
+  async #chooseMember(candidates: readonly NodePod[], first: NodePod): Promise<Choice> {
     const { leader, silent } = await readEnsembleState(this.#group.members ?? []);
     const next = candidates.find(({ name }) => name !== leader) ?? first;
     const others = silent.filter((name) => name !== next.name);
-    return others.length > 0 ? others.map((name) => `${name} does not serve requests`) : next;
+    return others.length > 0 ? { waiting: others.map((name) => `${name} does not serve requests`) } : { batch: [next] };
   }
 
-  async stop(pod: NodePod): Promise<string | undefined> {
-    const { lease, window } = this.#context;
+  async stop(pod: NodePod, joinsBatch: boolean): Promise<string | undefined> {
+    const { api, lease, window } = this.#context;
     await lease.confirm();
+    // The PodDisruptionBudget allows one eviction. That of the first pod has shown that no node drain is under way, and
+    // now keeps drains out until the whole batch is Ready.
+    if (joinsBatch) return deletePod(api, pod.name, pod.uid ?? "");
     if (pod.isDown === true) return this.#remove(pod);
     // The window may have closed while Kafka or the API server was slow to answer.
     if (await this.hasMissedWindow()) return WINDOW_CLOSED;
@@ -233,14 +269,19 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   /** A PodDisruptionBudget protects pods that are not Ready too, so those are deleted. */
   async #remove({ name, uid = "", isReady }: NodePod): Promise<string | undefined> {
     const { api, checks } = this.#context;
-    if (!isReady || !checks) return deletePod(api, name, uid);
-    const refusal = await evictPod(api, name, uid);
-    return isEvictionUnsupported(refusal) ? deletePod(api, name, uid) : refusal;
+    const evicts = isReady && checks;
+    const answer = await (evicts ? evictPod : deletePod)(api, name, uid);
+    const refusal = isEvictionUnsupported(answer) ? await deletePod(api, name, uid) : answer;
+    if (refusal === undefined) this.#brokers?.noteStop();
+    return refusal;
   }
 
-  async afterReturn({ name }: NodePod): Promise<void> {
-    const id = this.#ids.get(name);
-    if (this.#group.role !== "brokers" || id === undefined || this.#ids.size === 1) return;
-    if (await returnLeadership(this.#context.cluster, id, this.#context.say)) this.#electedAt = Date.now();
+  async isCatchingUp(havePodsChanged: boolean): Promise<boolean> {
+    return (await this.#brokers?.isCatchingUp(havePodsChanged, this.#hasWork)) ?? false;
+  }
+
+  async afterReturn(): Promise<void> {
+    if (this.#brokers && (await returnLeadership(this.#context.cluster, this.#context.say)))
+      this.#electedAt = Date.now();
   }
 }

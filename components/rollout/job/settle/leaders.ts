@@ -29,7 +29,7 @@ export async function electPreferredLeaders(cluster: KafkaClusterClient, retry: 
 }
 
 /** Returns the partitions whose preferred replica is in sync but is not the leader. */
-function needingPreferredElection(partitions: readonly PartitionState[]): PartitionState[] {
+export function needingPreferredElection(partitions: readonly PartitionState[]): PartitionState[] {
   return partitions.filter(
     ({ leader, replicas: [preferred = -1], isr }) => leader !== preferred && isr.includes(preferred),
   );

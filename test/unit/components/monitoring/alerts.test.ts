@@ -47,6 +47,14 @@ describe("alerts", () => {
     assert.match(alerts.find(({ alert }) => alert === "KafkaBrokerDown")?.expr ?? "", / < 5 - /);
   });
 
+  it("allow a whole batch of brokers to be missing during a restart", () => {
+    const alerts = ofPreset({ preset: "selfmonitor", environment: "prod", kafka: { maxConcurrentRestarts: 2 } });
+    assert.match(
+      alerts.find(({ alert }) => alert === "KafkaBrokerDown")?.expr ?? "",
+      / < 5 - 2 \* \(max\(kafka_nodes_rolling/,
+    );
+  });
+
   it("R-ALR-03 R-TLS-10 of the llm-analytics-hub preset cover only the components that it runs", () => {
     const names = ofPreset({ preset: "llm-analytics-hub", environment: "prod" }).map(({ alert }) => alert);
     assert.ok(names.length >= 25);

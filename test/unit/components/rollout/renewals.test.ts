@@ -11,7 +11,7 @@ import {
 } from "../../../../components/rollout/job/renewals/nodes.ts";
 import { StaleCertificateSelector } from "../../../../components/rollout/job/renewals/selector.ts";
 import { runAgentCommand } from "../../../support/agent/runCommand.ts";
-import { SimulatedNodes } from "../../../support/fakes/simulatedNodes.ts";
+import { SimulatedNodes } from "../../../support/fakes/restarts/simulatedNodes.ts";
 
 const MINUTE = 60_000;
 const DAY = 86_400_000;

@@ -105,6 +105,40 @@ describe("the restart Jobs", () => {
     );
   });
 
+  it("get the size of the brokers' batches, which is at most half of the brokers", () => {
+    const sizes = (replicas: number) => {
+      const { inputOf } = deployment({ ...DEDICATED, kafka: { replicas, maxConcurrentRestarts: 4 } });
+      return ["controllers", "brokers"].map((role) => inputOf(role).batchSize);
+    };
+    assert.deepEqual([12, 6, 3].map(sizes), [
+      [undefined, 4],
+      [undefined, 3],
+      [undefined, undefined],
+    ]);
+  });
+
+  it("may roll back only the StatefulSets that get a new template, and only if the plan has no obstacle", () => {
+    const sets = { kafka: { existing: 3, restart: "changed" }, "kafka-controller": UNCHANGED } as const;
+    const inputs = (rollbackObstacle?: string) => {
+      const { inputOf } = deployment(DEDICATED, { number: 2, podWork: { isResumed: false, sets, rollbackObstacle } });
+      return ["controllers", "brokers"].map((role) => JSON.stringify(inputOf(role).rollback)).join();
+    };
+    assert.match(inputs(), /^,\{"templates":\{"kafka":"\w{8}"\}\}$/);
+    assert.equal(inputs("a reason"), ',{"obstacle":"a reason"}');
+    assert.equal(deployment(DEDICATED, { number: 1, isRendered: true }).inputOf("brokers").rollback, undefined);
+  });
+
+  it("have the permissions for a rollback only with the repair's list", () => {
+    const readsList = (enabled: boolean, rollout?: RolloutState) => {
+      const roles = filterByKind([deployment({ repair: { enabled } }, rollout).component("preflight")], "Role");
+      return JSON.stringify(roles).includes("kafka-restore-objects-list-0");
+    };
+    assert.deepEqual(
+      [readsList(true), readsList(false), readsList(true, { number: 1, isRendered: true })],
+      [true, false, false],
+    );
+  });
+
   it("skip their checks only if allowUnsafe lists the rule `preflight`", () => {
     const allowUnsafe = [{ rule: "preflight", reason: "broker 2 is lost", until: "2027-01-01" }];
     const checks = [{}, { allowUnsafe }].map((input) => deployment(input).inputOf("brokers").checks);

@@ -123,6 +123,7 @@ Pods:
   controllers: no restart
   brokers: kafka-0 to kafka-2 restart, one at a time, because of
     kafka.heap: "1g" → "900m"
+  If the restart fails, it is not rolled back, because that needs repair.enabled=true, both in this deployment and in the previous one.
 
 Topics:
   orders: new, 1 partition, replication factor 3
@@ -163,7 +164,12 @@ Warnings:
 
   it("colours losses red, and restarts and warnings yellow", () => {
     const colors = { ...NO_COLORS, danger: (text: string) => `<red>${text}`, warning: (text: string) => `<y>${text}` };
-    assert.deepEqual(formatDeployPlan(fullPlan(), { colors }).match(/<\w+>\w+/g), ["<red>old", "<y>brokers", "<y>The"]);
+    assert.deepEqual(formatDeployPlan(fullPlan(), { colors }).match(/<\w+>\w+/g), [
+      "<red>old",
+      "<y>brokers",
+      "<y>If",
+      "<y>The",
+    ]);
   });
 
   it("colours a later restart like a restart", () => {
@@ -324,7 +330,7 @@ describe("the pods in a plan", () => {
     const controllers = (heap: string): SettingsInput => ({ controllers: { heap } });
     const plan = planOfSettings(controllers("300m"), controllers("256m"), BROKERS);
     assert.ok(plan.restartPlan.includes("brokers: no restart"), plan.restartPlan.join("\n"));
-    assert.deepEqual(linesOf(plan, "Pods").slice(2), [
+    assert.deepEqual(linesOf(plan, "Pods").slice(3), [
       "StatefulSet kafka: 3 pods restart because of a new configuration",
     ]);
   });
@@ -341,6 +347,7 @@ describe("the plan for an additional listener", () => {
       '  listeners.additional.office.hostTemplate: none → "b{id}.office.corp.test"',
       "  listeners.additional.office.port: none → 9095",
       '  listeners.additional.office.type: none → "loadBalancer"',
+      "If the restart fails, it is not rolled back, because listeners.additional.office.hostTemplate changes, which is not safe to roll back.",
     ]);
     assert.deepEqual(linesOf(plan, "Other settings"), [
       'listeners.additional.office.bootstrapHost: none → "kafka.office.corp.test"',
@@ -354,6 +361,7 @@ describe("the plan for an additional listener", () => {
       ...BROKERS_RESTART,
       "  listeners.additional.apps.port: 9096 → none",
       '  listeners.additional.apps.type: "internal" → none',
+      "If the restart fails, it is not rolled back, because listeners.additional.apps.port changes, which is not safe to roll back.",
     ]);
     assert.deepEqual(linesOf(plan, "Other settings"), []);
   });

@@ -45,10 +45,11 @@ describe("a plan with broker pools", () => {
 
   it('drops the "no restart" line for a pool whose pod template changes', () => {
     const step = poolStep("update", 2, 2, ["spec.template.spec.containers[0].image"]);
-    assert.deepEqual(podLines(withBigDisks(2), { ...withBigDisks(2), controllers: { heap: "256m" } }, step).slice(2), [
-      "brokers: no restart",
-      "StatefulSet kafka-big-disks: 2 pods restart because of a new image",
-    ]);
+    const lines = podLines(withBigDisks(2), { ...withBigDisks(2), controllers: { heap: "256m" } }, step);
+    assert.deepEqual(
+      lines.slice(2).filter((line) => !line.startsWith("If the restart fails")),
+      ["brokers: no restart", "StatefulSet kafka-big-disks: 2 pods restart because of a new image"],
+    );
   });
 
   it("describes each pool of a new stack", () => {

@@ -49,9 +49,9 @@ describe("the activity of a restart Job", () => {
       condition: "is starting",
       restartReason: state === "old" ? "its pod template has changed" : undefined,
     });
-    const choose = (candidates: readonly NodePod[]): Promise<NodePod | string[]> => {
+    const choose = (candidates: readonly NodePod[]) => {
       const reasons = blockers.shift() ?? [];
-      return Promise.resolve(reasons.length > 0 ? reasons : (candidates.at(-1) ?? []));
+      return Promise.resolve(reasons.length > 0 ? { waiting: reasons } : { batch: candidates.slice(-1) });
     };
     const stop = ({ name }: NodePod): Promise<undefined> => {
       states[Number(name.at(-1))] = "starting";

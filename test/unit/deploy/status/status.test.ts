@@ -7,6 +7,7 @@ import { join } from "node:path";
 import type { V1Pod } from "@kubernetes/client-node";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { restartOutdatedCommand } from "../../../../components/rollout/job/index.ts";
+import { ROLLBACK_ANNOTATION } from "../../../../components/rollout/job/rollback/record.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { BrokerUnreachableError } from "../../../../deploy/cluster/direct/errors.ts";
 import { NO_COLORS } from "../../../../deploy/colors.ts";
@@ -448,8 +449,32 @@ describe("status", () => {
       assert.deepEqual([health, changes], ["healthy", []]);
       assert.deepEqual(messages(warnings), ["kafka-0, kafka-1 have another pod template than their StatefulSet."]);
       assert.match(warnings[0]?.command ?? "", / restart shop --outdated --local$/);
-      const [warning] = (await read(finishedDeployment(settings, { progress: "unfinished" }))).warnings;
-      assert.deepEqual([warning?.detail?.startsWith("Finish the deployment"), warning?.command], [true, undefined]);
+      const unfinished = await read(finishedDeployment(settings, { progress: "unfinished" }));
+      assert.deepEqual(unfinished.warnings, []);
+      assert.match(
+        messages(unfinished.problems).join(),
+        /is lost returns with a pod template with which no restart has/,
+      );
+    });
+
+    it("reports as a problem that lost pods return with the template of a crashing pod", async () => {
+      const crash = { name: "kafka", restartCount: 3, lastState: { terminated: { exitCode: 1 } } };
+      Object.assign(pods[2] ?? assert.fail(), { status: { containerStatuses: [crash] } });
+      const { problems, warnings } = await read();
+      const expected =
+        "Every pod of StatefulSet kafka that is lost returns with the pod template with which kafka-2 fails.";
+      assert.ok(messages(problems).includes(expected), messages(problems).join("\n"));
+      assert.doesNotMatch(warnings.map(({ command }) => command).join(), /--outdated/);
+    });
+
+    it("reports a rollback with its cause, instead of a risk", async () => {
+      const [set] = api.objects["statefulsets"] as { metadata: object }[];
+      const annotations = { [ROLLBACK_ANNOTATION]: JSON.stringify({ cause: "kafka-2 keeps crashing" }) };
+      Object.assign(set?.metadata ?? {}, { annotations });
+      const { problems } = await read(finishedDeployment(settings, { progress: "unfinished" }));
+      assert.match(problems[0]?.message ?? "", /^The restart of StatefulSet kafka failed, and was rolled back/);
+      assert.deepEqual(problems[0]?.output, ["kafka-2 keeps crashing"]);
+      assert.doesNotMatch(messages(problems).join(), /is lost returns/);
     });
 
     it("does not advise a restart while their new template waits for a window", async () => {

@@ -104,6 +104,22 @@ describe("the sidecar's shutdown gate", function () {
       assert.equal(seconds, 15);
     });
 
+    it("queues only behind the brokers with which it shares a partition", async () => {
+      const pair = { ...replica, replicas: [0, 1], isr: [0, 1] };
+      const verdict = async (queued: number, partners: readonly number[]) => {
+        const all = new Set([1, 2]);
+        const { why } = await enter({
+          metadata: () => Promise.resolve({ brokers: new Map(), controller: 0, held: [pair] }),
+          members: () => Promise.resolve({ hosts: new Map(), active: all, all, partners: new Set(partners) }),
+          peers: () => Promise.resolve(peerStates(...[1, 2].map((id) => runningPeer(id, { choosing: id === queued })))),
+        });
+        return why;
+      };
+      assert.equal(await verdict(2, [1]), MAY_STOP_MESSAGE);
+      assert.match(await verdict(1, [1]), /nodes 1 come first$/);
+      assert.match(await verdict(1, []), /the broker's partitions have changed$/);
+    });
+
     it("waits for a partition with a single replica only if the broker is being removed", async () => {
       const single = { ...replica, replicas: [0], isr: [0] };
       const metadata = () => Promise.resolve({ brokers: new Map(), controller: 0, held: [single] });

@@ -8,7 +8,7 @@ import { selectRequestedPods } from "../../../../../components/rollout/job/resta
 import { findPods } from "../../../../../components/rollout/job/restart/target.ts";
 import { listNextHosts } from "../../../../../components/rollout/listenerHosts.ts";
 import { runAgentCommand } from "../../../../support/agent/runCommand.ts";
-import { SimulatedNodes } from "../../../../support/fakes/simulatedNodes.ts";
+import { SimulatedNodes } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 import { loadTestSettings } from "../../../../support/settings/load.ts";
 
 const ALL = ["kafka-2", "kafka-1", "kafka-0"];

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { selectRequestedPods } from "../../../../../components/rollout/job/restart/requested.ts";
 import { LeaseHeldError, LeaseLostError, NO_LEASE } from "../../../../../components/shared/runtime/lease.ts";
 import { TransientError } from "../../../../../kafka/client/retry.ts";
-import { changedSet, type PodState, SimulatedNodes } from "../../../../support/fakes/simulatedNodes.ts";
+import { changedSet, type PodState, SimulatedNodes } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 import { propertyRunCount } from "../../../../support/generators/runCount.ts";
 
 const ALL = ["kafka-2", "kafka-1", "kafka-0"];
@@ -23,7 +23,7 @@ describe("the restart loop", () => {
       describeStops(nodes),
       order.map((name) => `evicted ${name}`),
     );
-    assert.deepEqual([unsafeStops(nodes), nodes.returned, nodes.outdated], [[], order, []]);
+    assert.deepEqual([unsafeStops(nodes), nodes.leadershipReturns, nodes.outdated], [[], [1, 2, 3, 4], []]);
     assert.deepEqual(await nodes.run(), { restarted: [], pending: [], problems: [], ignored: [], seconds: 0 });
   });
 
@@ -56,6 +56,8 @@ describe("the restart loop", () => {
 
   it("stops nothing while a broker catches up, however long that takes", async () => {
     const nodes = new SimulatedNodes().break("kafka-0", "lagging", 2_000);
+    const end = nodes.now + 2_000_000;
+    nodes.kafka.lag = () => end - nodes.now;
     assert.deepEqual((await nodes.run()).problems, []);
     assert.deepEqual([nodes.stopped, unsafeStops(nodes)], [ALL, []]);
     assert.match(nodes.lines[0] ?? "", /kafka-0 is running, but is not Ready; if it cannot catch up .* delete the pod/);
@@ -215,6 +217,14 @@ describe("the restart loop with the rule `preflight` overridden", () => {
     const { problems, ignored } = await nodes.run({ checks: false });
     assert.deepEqual([problems, describeStops(nodes)], [[], ALL.map((name) => `deleted ${name}`)]);
     assert.match(ignored.join(), /^a-0 keeps crashing/);
+  });
+
+  it("succeeds although a pod that was down stays down with the new template", async () => {
+    const nodes = new SimulatedNodes().break("kafka-0", "crashing");
+    nodes.newPods = "crashing";
+    const { problems, ignored } = await nodes.after(4, () => (nodes.newPods = "healthy")).run({ checks: false });
+    assert.deepEqual([problems, nodes.outdated], [[], []]);
+    assert.match(ignored.join(), /^kafka-0 keeps crashing/);
   });
 
   it("still ends at the first healthy pod that does not come back", async () => {

@@ -7,7 +7,7 @@ import {
   type PodState,
   SimulatedNodes,
   START_TIMEOUT_SECONDS,
-} from "../../../../support/fakes/simulatedNodes.ts";
+} from "../../../../support/fakes/restarts/simulatedNodes.ts";
 
 const REJECTION = { type: "Warning", reason: "FailedCreate", message: "create Pod kafka-2 failed: exceeded quota" };
 const NO_VOLUME = { type: "Warning", reason: "FailedMount", message: 'secret "own" not found' };
@@ -25,8 +25,9 @@ describe("the restart loop's patience", () => {
     ["rejected", [REJECTION], 60, /^kafka-2 cannot be created: .*exceeded quota$/],
     ["unschedulable", [], 600, /^kafka-2 cannot be scheduled: Insufficient cpu$/],
     ["unschedulable", [SCALE_UP], START_TIMEOUT_SECONDS, /^kafka-2 is waiting for a Kubernetes node/],
-    ["starting", [NO_VOLUME], START_TIMEOUT_SECONDS, /^kafka-2 is starting: secret "own" not found$/],
-    ["lagging", [], 1_200, /^the time limit has passed,kafka-2 is running, but is not Ready$/],
+    ["starting", [], START_TIMEOUT_SECONDS, /^kafka-2 is starting$/],
+    ["creating", [NO_VOLUME], 605, /^.* no progress for 10 minutes,kafka-2 is starting: secret "own" not found$/],
+    ["lagging", [], 605, /^the restart has made no progress for 10 minutes,kafka-2 is running, but is not Ready$/],
   ];
   for (const [newPods, events, expected, reason] of CASES)
     it(`ends after ${expected} s if the first restarted pod is ${newPods}, and stops no other pod`, async () => {

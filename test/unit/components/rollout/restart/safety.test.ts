@@ -1,20 +1,30 @@
 /** Tests what the restart loop asks Kafka before a stop, and how it returns the leadership afterwards. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
+import { indexPartitionsByBroker } from "../../../../../components/rollout/job/restart/batch.ts";
 import { returnLeadership } from "../../../../../components/rollout/job/restart/leadership.ts";
 import {
-  findBrokerBlockers,
+  findBatchBlockers,
+  findLaggingReplicas,
   findVoterBlockers,
   readControllerState,
 } from "../../../../../components/rollout/job/restart/safety.ts";
 import { NodeGroupTarget } from "../../../../../components/rollout/job/restart/target.ts";
 import { LeaseLostError } from "../../../../../components/shared/runtime/lease.ts";
+import { readClusterState } from "../../../../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { stopBroker, topicLayout } from "../../../../support/agent/replicaCommands.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
-import { changedSet, SimulatedNodes } from "../../../../support/fakes/simulatedNodes.ts";
+import { changedSet, SimulatedNodes } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 
 const IDS = [0, 1, 2];
+
+async function findBrokerBlockers(cluster: KafkaClusterClient, id: number, ids: readonly number[]): Promise<string[]> {
+  const state = await readClusterState(cluster);
+  const held = indexPartitionsByBroker(state.partitions).get(id) ?? [];
+  const lagging = findLaggingReplicas(id, held, new Set(ids));
+  return lagging.length > 0 ? lagging : findBatchBlockers(cluster, state, new Map([[id, held]]), new Set(ids));
+}
 
 describe("the check before a node stops", () => {
   it("demands that the other replicas of the broker's own partitions are in sync", async () => {
@@ -73,7 +83,7 @@ describe("the leadership of a restarted broker", () => {
     fake.before = (call) => {
       if (call === "ElectLeaders") before.push(led());
     };
-    await returnLeadership(fake.cluster, 0, () => undefined);
+    await returnLeadership(fake.cluster, () => undefined);
     assert.deepEqual([...before, led()], [0, 1, 5, 7]);
   });
 
@@ -91,25 +101,23 @@ describe("the leadership of a restarted broker", () => {
         ? Promise.resolve(sizes)
         : fake.cluster.call(target, name as never, ...(args as never));
     };
-    await returnLeadership({ ...fake.cluster, call } as KafkaClusterClient, 0, () => undefined);
+    await returnLeadership({ ...fake.cluster, call } as KafkaClusterClient, () => undefined);
     assert.deepEqual(elected[0], [{ name: "a", partitions: [4] }]);
   });
 
-  it("delays the next stop by three seconds", async () => {
+  it("delays the next stop by a second", async () => {
     const nodes = new SimulatedNodes([changedSet("kafka", 2)]);
     const { fake } = restarted();
     const group = { role: nodes.role, sets: nodes.sets, startTimeout: 0 };
     const target = new NodeGroupTarget({ ...nodes.context(), cluster: fake.cluster }, group, () => Promise.resolve([]));
     const pods = await target.readPods();
-    const [next, returned] = pods;
-    assert.ok(next && returned);
+    const candidates = pods.slice(0, 1);
     fake.partitions.delete("behind-0");
     await nodes.withClock(async () => {
-      await target.afterReturn(returned);
-      nodes.advance(2);
-      assert.deepEqual(await target.choose([next], pods), []);
+      await target.afterReturn();
+      assert.deepEqual(await target.choose(candidates, pods), { waiting: [] });
       nodes.advance(1);
-      assert.equal(await target.choose([next], pods), next);
+      assert.deepEqual(await target.choose(candidates, pods), { batch: candidates });
     });
   });
 
@@ -120,10 +128,10 @@ describe("the leadership of a restarted broker", () => {
       fake.before = (call) => {
         if (call === "ElectLeaders") throw error;
       };
-      return returnLeadership(fake.cluster, 0, (line) => lines.push(line));
+      return returnLeadership(fake.cluster, (line) => lines.push(line));
     };
     await failWith(new Error("denied"));
-    assert.deepEqual(lines, ["Broker 0 does not lead all of its partitions yet: denied"]);
+    assert.deepEqual(lines, ["The brokers do not lead all of their partitions yet: denied"]);
     await assert.rejects(failWith(new LeaseLostError("lost")), LeaseLostError);
   });
 });

@@ -8,7 +8,7 @@ import { restartJobName } from "../../../../../components/rollout/names.ts";
 import type { ApiServerClient } from "../../../../../components/shared/runtime/apiServer.ts";
 import { NO_LEASE } from "../../../../../components/shared/runtime/lease.ts";
 import { runAgentCommand } from "../../../../support/agent/runCommand.ts";
-import { changedSet, SimulatedNodes, type SimulatedRun } from "../../../../support/fakes/simulatedNodes.ts";
+import { changedSet, SimulatedNodes, type SimulatedRun } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 
 /** The simulated clock starts on a Tuesday at midnight. */
 const MAINTENANCE: Maintenance = { timeZone: "UTC", windows: [{ days: ["Mon"], from: "22:00", to: "00:01" }] };
@@ -41,9 +41,10 @@ function createJob(nodes: SimulatedNodes, earlier?: SimulatedNodes) {
 
 function reassigningFor(seconds: number): SimulatedNodes {
   const nodes = new SimulatedNodes();
-  nodes.isReassigning = true;
+  nodes.kafka.reassigningTo = 0;
+  nodes.kafka.lag = () => 1e9 - (nodes.now % 1e9);
   return nodes.after(seconds, () => {
-    nodes.isReassigning = false;
+    nodes.kafka.reassigningTo = undefined;
   });
 }
 
@@ -53,7 +54,7 @@ describe("a restart that has not begun when the maintenance window closes", () =
       const { problems, pending, seconds } = await createJob(nodes)();
       assert.deepEqual([nodes.stopped, problems, pending], [[], [WINDOW_CLOSED], ALL_BROKERS]);
       assert.equal(seconds, CLOSES_AFTER_SECONDS);
-      assert.match(nodes.lines.join(), /out of sync on broker 0|kafka-0 is running, but is not Ready/);
+      assert.match(nodes.lines.join(), /being reassigned to broker 0|kafka-0 is running, but is not Ready/);
     }
   });
 
@@ -93,9 +94,18 @@ describe("a restart that has not begun when the maintenance window closes", () =
     assert.deepEqual([(await createJob(nodes)()).problems, nodes.stopped], [[WINDOW_CLOSED], ["kafka-2"]]);
   });
 
+  it("rolls the template back, so that a lost pod does not begin the restart", async () => {
+    const nodes = reassigningFor(600);
+    const { problems } = await createJob(nodes)({ rollback: { templates: { kafka: "0123abcd" } } });
+    assert.deepEqual(
+      [problems, nodes.statefulSets.get("kafka")?.template, nodes.stopped],
+      [[WINDOW_CLOSED], "old", []],
+    );
+  });
+
   it("fails with the next window, the commands that continue, and the risk until then", async () => {
     const nodes = reassigningFor(600);
-    const result = await createJob(nodes)();
+    const result = await createJob(nodes)({ rollback: { obstacle: "security.mode changes" } });
     const { code, lines } = await nodes.withClock(() =>
       runAgentCommand((out) => Promise.resolve(reportMissedWindow(result, MAINTENANCE, out))),
     );

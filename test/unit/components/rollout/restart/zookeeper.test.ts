@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { mock } from "node:test";
 import { NodeGroupTarget } from "../../../../../components/rollout/job/restart/target.ts";
-import { changedSet, SimulatedNodes } from "../../../../support/fakes/simulatedNodes.ts";
+import { changedSet, SimulatedNodes } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 
 /** @param states the role of each member, or null if it serves no requests */
 async function choose(...states: readonly (string | null)[]): Promise<string> {
@@ -24,7 +24,7 @@ async function choose(...states: readonly (string | null)[]): Promise<string> {
     const target = new NodeGroupTarget(nodes.context(), group, () => Promise.resolve([]));
     const pods = await target.readPods();
     const choice = await target.choose(pods, pods);
-    return "name" in choice ? choice.name : choice.join();
+    return ("batch" in choice ? choice.batch.map(({ name }) => name) : choice.waiting).join();
   } finally {
     lookup.mock.restore();
     for (const server of servers) server.close();

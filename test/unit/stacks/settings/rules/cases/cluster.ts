@@ -78,6 +78,22 @@ export const CLUSTER: CasesByRule = {
       says: "stops the whole cluster",
     },
   ],
+  "concurrent-restarts-ineffective": [
+    {
+      what: "concurrent restarts without rack awareness",
+      bad: { kafka: { replicas: 6, maxConcurrentRestarts: 2 } },
+      good: { kafka: { replicas: 6, maxConcurrentRestarts: 2 }, rackAwareness: { enabled: true } },
+      at: "kafka.maxConcurrentRestarts",
+      says: "nearly all brokers share partitions",
+    },
+    {
+      what: "concurrent restarts of combined nodes",
+      bad: { kafka: { maxConcurrentRestarts: 2 }, controllers: { mode: "combined" } },
+      good: { controllers: { mode: "combined" } },
+      at: "kafka.maxConcurrentRestarts",
+      says: "always restarts alone",
+    },
+  ],
   "zones-unused": [
     {
       what: "a list of zones while rack awareness is disabled",

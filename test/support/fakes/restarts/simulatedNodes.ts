@@ -2,22 +2,32 @@
  * Simulates the pods of one role, as the API server and Kafka report them, on a clock that advances only while the
  * restart loop sleeps. There is no PodDisruptionBudget and no stop gate, so only the loop can prevent an unsafe stop.
  */
-import { type RestartResult, runRestartLoop } from "../../../components/rollout/job/restart/loop.ts";
-import { type DeployedNodeSet, selectOutdatedPods } from "../../../components/rollout/job/restart/outdated.ts";
+import { mock } from "node:test";
+import { type DeployedNodeSet, selectOutdatedPods } from "../../../../components/rollout/job/restart/outdated.ts";
+import { type DeploymentRestartResult, restartGroups } from "../../../../components/rollout/job/restart/restart.ts";
 import {
   listPodRefs,
   NodeGroupTarget,
   type PodSelector,
   type RestartContext,
-} from "../../../components/rollout/job/restart/target.ts";
-import type { NodeRole } from "../../../components/rollout/names.ts";
-import type { ApiObjectRef, ApiServerClient, ApiServerResponse } from "../../../components/shared/runtime/apiServer.ts";
-import { NO_LEASE, type OperationsLease } from "../../../components/shared/runtime/lease.ts";
-import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import { TransientError } from "../../../kafka/client/retry.ts";
+} from "../../../../components/rollout/job/restart/target.ts";
+import { type RollbackInput, restartOrRollBack } from "../../../../components/rollout/job/rollback/rollback.ts";
+import type { NodeRole } from "../../../../components/rollout/names.ts";
+import { CONFIG_REVISION_ANNOTATION } from "../../../../components/shared/api/nodeSetNames.ts";
+import type {
+  ApiObjectRef,
+  ApiServerClient,
+  ApiServerResponse,
+} from "../../../../components/shared/runtime/apiServer.ts";
+import { NO_LEASE, type OperationsLease } from "../../../../components/shared/runtime/lease.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { groupBy } from "../../../../kafka/values/lists.ts";
+import { type NodeIdsByState, SimulatedKafka } from "./simulatedKafka.ts";
+import { listSecret, podTemplate, SimulatedSet } from "./simulatedSets.ts";
 
 const SECOND_MS = 1_000;
 export const START_TIMEOUT_SECONDS = 900;
+export const GRACE_SECONDS = 300;
 /** The seconds that a pod takes to stop, to start and to catch up, and for which a killed server still looks healthy. */
 const TIMES = { stop: 3, start: 5, catchUp: 3, killed: 10 };
 
@@ -37,8 +47,17 @@ const CONTAINERS = {
   /** The server runs, but Kafka does not list it. */
   fenced: [STARTED],
   "sidecar-crashing": [STARTED, { name: "sidecar", ...CRASH }],
+  /** The server runs, but has not opened its port. */
   starting: [{ name: "kafka", started: false }],
+  /** The kubelet has not created the container. */
+  creating: [{ name: "kafka", started: false, state: { waiting: { reason: "ContainerCreating" } } }],
+  /** The pod's Kubernetes node is dead, so its status is frozen, and it never stops. */
+  "node-dead": [STARTED],
   crashing: [{ name: "kafka", ...CRASH }],
+  /** The server has crashed for the first time. */
+  crashed: [{ name: "kafka", started: false, state: CRASH.lastState }],
+  /** Somebody has killed the server, and the kubelet has noticed that. */
+  terminated: [{ name: "kafka", started: false, state: { terminated: { exitCode: 137 } } }],
   unpullable: [{ name: "kafka", state: { waiting: { reason: "ImagePullBackOff", message: "manifest unknown" } } }],
   unschedulable: [],
   /** The API server rejects the pod, so it does not exist. */
@@ -53,6 +72,7 @@ const REGISTERED: readonly PodState[] = [...IN_SYNC, "lagging"];
 
 interface SimulatedPod {
   readonly name: string;
+  readonly set: string;
   readonly id: number;
   uid: string;
   revision: string;
@@ -67,7 +87,8 @@ export interface PodStop {
   readonly name: string;
   readonly how: "evicted" | "deleted";
   readonly state: PodState;
-  /** The other pods that were not healthy at that moment. */
+  readonly at: number;
+  /** The other pods that share a partition with it, and were not healthy at that moment. */
   readonly unhealthy: readonly string[];
 }
 
@@ -79,6 +100,11 @@ export interface SimulatedRun {
   readonly window?: RestartContext["window"];
   /** By default the outdated pods restart, as in a deployment. */
   readonly select?: PodSelector<DeployedNodeSet>;
+  readonly batchSize?: number;
+  /** By default the loop runs without the rollback around it. */
+  readonly rollback?: RollbackInput;
+  /** The uid of the Job. */
+  readonly job?: string;
 }
 
 /** A StatefulSet whose template the deployment has changed. */
@@ -98,16 +124,19 @@ export class SimulatedNodes {
   readonly sets: readonly DeployedNodeSet[];
   readonly stops: PodStop[] = [];
   readonly lines: string[] = [];
-  /** The pods for which the loop has called `afterReturn`, in order. */
-  readonly returned: string[] = [];
+  /** The number of stops before each return of the leadership. */
+  readonly leadershipReturns: number[] = [];
+  onLeadership: () => unknown = () => undefined;
+  readonly kafka = new SimulatedKafka();
+  readonly statefulSets: ReadonlyMap<string, SimulatedSet>;
+  /** The pod template in the repair's list. */
+  listed = podTemplate("old");
   /** The state that a pod reaches if it is created from the new template. */
   newPods: PodState = "healthy";
   /** The active controller. By default it belongs to another role. */
   leader = 999;
   /** The error with which every request to Kafka fails. */
   kafkaError: Error | undefined;
-  /** Whether a reassignment is still copying the partition to broker 0. */
-  isReassigning = false;
   /** The events of every object. */
   events: readonly { readonly type: string; readonly reason: string; readonly message: string }[] = [];
   /** The fields that replace those of the StatefulSets' status. */
@@ -127,6 +156,9 @@ export class SimulatedNodes {
   /** Returns the response that replaces the simulated one, for a request such as `POST kafka-2`. */
   intercept: (request: string) => ApiServerResponse<object> | undefined = () => undefined;
   readonly #pods: readonly SimulatedPod[];
+  readonly #podsByName: ReadonlyMap<string, SimulatedPod>;
+  /** It is computed once for each state of the pods, because a large cluster gets many requests in one second. */
+  #ids: NodeIdsByState | undefined;
   readonly #planned: { readonly at: number; readonly action: () => void }[] = [];
 
   /** All pods that exist before the deployment are healthy, and have the old template. */
@@ -135,6 +167,7 @@ export class SimulatedNodes {
     this.role = role;
     this.#pods = listPodRefs(sets).map(({ name, set, ordinal }) => ({
       name,
+      set: set.name,
       id: (set.firstId ?? 0) + ordinal,
       uid: `first-${name}`,
       revision: ordinal < set.existing ? "old" : "new",
@@ -143,22 +176,48 @@ export class SimulatedNodes {
       deletedAt: undefined,
       fault: undefined,
     }));
+    this.#podsByName = new Map(this.#pods.map((pod) => [pod.name, pod]));
+    this.statefulSets = new Map(sets.map(({ name }) => [name, new SimulatedSet()]));
   }
 
   get stopped(): string[] {
     return this.stops.map(({ name }) => name);
   }
 
+  /** The pods that the loop has stopped in the same second. */
+  get batches(): string[][] {
+    return [...groupBy(this.stops, ({ at }) => at).values()].map((stops) => stops.map(({ name }) => name));
+  }
+
+  get unhealthy(): string[] {
+    return this.#pods.filter((pod) => this.#state(pod) !== "healthy").map(({ name }) => name);
+  }
+
+  /** The pods that have the old template. */
   get outdated(): string[] {
     return this.#pods.filter(({ revision }) => revision === "old").map(({ name }) => name);
   }
 
   /** Gives a healthy pod a fault, which ends after some seconds or with the pod. A killed server then keeps crashing. */
   break(name: string, state: PodState, seconds = Number.POSITIVE_INFINITY): this {
-    const pod = this.#pods.find((each) => each.name === name);
+    const pod = this.#podsByName.get(name);
+    this.#ids = undefined;
     if (pod && (this.#state(pod) === "healthy" || pod.createdAt === this.now))
       pod.fault = { state, from: this.now, until: this.now + seconds * SECOND_MS };
     return this;
+  }
+
+  /** Deletes a pod without any check. */
+  lose(name: string): this {
+    const pod = this.#podsByName.get(name);
+    if (pod) pod.deletedAt ??= this.now;
+    this.#ids = undefined;
+    return this;
+  }
+
+  /** Evicts a pod as a node drain does, if the PodDisruptionBudget allows it. */
+  drain(name: string): this {
+    return this.#pods.every((pod) => READY.includes(this.#state(pod))) ? this.lose(name) : this;
   }
 
   after(seconds: number, action: () => void): this {
@@ -169,9 +228,13 @@ export class SimulatedNodes {
   advance(seconds: number): this {
     for (let second = 0; second < seconds; second++) {
       this.now += SECOND_MS;
+      this.#ids = undefined;
       for (const pod of this.#pods) {
         if (pod.deletedAt === undefined || this.now - pod.deletedAt < TIMES.stop * SECOND_MS) continue;
-        const successor = { uid: `${pod.name}-${this.now}`, revision: "new", outcome: this.newPods };
+        if (this.#isOnDeadNode(pod)) continue;
+        const { template: revision, config } = this.statefulSets.get(pod.set) ?? new SimulatedSet();
+        const isNew = revision === "new" || config === "new";
+        const successor = { uid: `${pod.name}-${this.now}`, revision, outcome: isNew ? this.newPods : "healthy" };
         Object.assign(pod, successor, { createdAt: this.now, deletedAt: undefined, fault: undefined });
       }
       for (const { at, action } of this.#planned) if (at === this.now) action();
@@ -183,14 +246,17 @@ export class SimulatedNodes {
     namespace: "kafka",
     send: <T>(method: string, ref: ApiObjectRef, body?: unknown) =>
       Promise.resolve(
-        (this.intercept(`${method} ${ref.name ?? ref.plural}`) ??
+        (this.intercept(`${method} ${ref.name ?? ref.plural}${ref.query?.["dryRun"] ? " as a dry run" : ""}`) ??
           this.#answer(method, ref, body)) as ApiServerResponse<T>,
       ),
   };
 
   context(checks = true, lease = NO_LEASE): RestartContext {
-    const call = (target: { readonly host?: string }, name: string) =>
-      Promise.resolve().then(() => this.#kafka(target.host, name));
+    const call = (target: { readonly host?: string }, name: string, ...args: unknown[]) =>
+      Promise.resolve().then(() => {
+        if (this.kafkaError) throw this.kafkaError;
+        return this.kafka.answer(this.#idsByState(), this.leader, target.host, name, args);
+      });
     const cluster = { call } as unknown as KafkaClusterClient;
     // A pod's address is its name.
     const readSidecar = (pod: string) =>
@@ -211,23 +277,34 @@ export class SimulatedNodes {
   }
 
   /** @returns the result of the loop, and the simulated seconds that it took */
-  async run(options: SimulatedRun = {}): Promise<RestartResult & { readonly seconds: number }> {
-    const { seconds = 3_600, checks = true, lease, select = selectOutdatedPods(this.api, this.sets) } = options;
-    const context = { ...this.context(checks, lease), window: options.window };
-    const [start, startTimeout] = [this.now, START_TIMEOUT_SECONDS * SECOND_MS];
-    const target = new NodeGroupTarget(context, { role: this.role, sets: this.sets, startTimeout }, select);
-    // The real method sleeps on the system clock.
-    target.afterReturn = ({ name }) => {
-      this.returned.push(name);
-      return Promise.resolve();
-    };
+  async run(options: SimulatedRun = {}): Promise<DeploymentRestartResult & { readonly seconds: number }> {
+    const { seconds = 3_600, checks = true, lease, window, batchSize, rollback, job = "job" } = options;
+    const { select = selectOutdatedPods(this.api, this.sets) } = options;
     const sleep = (): Promise<void> => {
       this.advance(1);
       return Promise.resolve();
     };
-    const timing = { deadline: start + seconds * SECOND_MS, startTimeout, clock: { now: () => this.now, sleep } };
-    const result = await this.withClock(() => runRestartLoop(target, { ...timing, checks, say: context.say }));
+    const context = { ...this.context(checks, lease), window, clock: { now: () => this.now, sleep } };
+    const [start, deadline] = [this.now, this.now + seconds * SECOND_MS];
+    const group = { role: this.role, sets: this.sets, startTimeout: START_TIMEOUT_SECONDS * SECOND_MS, batchSize };
+    // The real method sleeps on the system clock.
+    const afterReturn = mock.method(NodeGroupTarget.prototype, "afterReturn", () => {
+      this.leadershipReturns.push(this.stops.length);
+      this.onLeadership();
+      return Promise.resolve();
+    });
+    const result = await this.withClock(() =>
+      rollback
+        ? restartOrRollBack({ ...context, job }, group, rollback, deadline)
+        : restartGroups(context, [group], () => select, deadline),
+    ).finally(() => {
+      afterReturn.mock.restore();
+    });
     return { ...result, seconds: (this.now - start) / SECOND_MS };
+  }
+
+  #isOnDeadNode({ fault }: SimulatedPod): boolean {
+    return fault?.state === "node-dead" && this.now < fault.until;
   }
 
   #state({ deletedAt, fault, outcome, createdAt }: SimulatedPod): PodState {
@@ -250,22 +327,34 @@ export class SimulatedNodes {
       );
       return found({ items: events.map((event) => ({ ...event, lastTimestamp: formatTime(this.now) })) });
     }
-    if (plural === "statefulsets") {
+    if (plural === "secrets") return found(listSecret([...this.statefulSets.keys()], this.listed));
+    if (query?.["dryRun"]) return found(body as object);
+    const live = this.statefulSets.get(name?.replace(/-config$/, "") ?? "");
+    if (live && method === "PATCH") live.apply(body as never);
+    if (live) {
       const replicas = this.sets.find((set) => set.name === name)?.replicas;
-      const status = { observedGeneration: 2, updateRevision: "new", replicas, ...this.setStatus };
+      const status = {
+        observedGeneration: live.generation,
+        updateRevision: live.template,
+        replicas,
+        ...this.setStatus,
+      };
       const volumeClaimTemplates = this.newClaims.map((claim) => ({ metadata: { name: claim } }));
-      const template = { spec: { containers: this.containers["new"] } };
-      return found({ metadata: { generation: 2 }, spec: { replicas, volumeClaimTemplates, template }, status });
+      const template = { spec: { containers: this.containers[live.template] } };
+      return found({ metadata: live.metadata, spec: { replicas, volumeClaimTemplates, template }, status });
     }
     if (name === undefined) return found({ items: this.removedPods.map((metadata) => ({ metadata })) });
-    const pod = this.#pods.find((each) => each.name === name);
+    const pod = this.#podsByName.get(name);
     if (pod === undefined || this.#state(pod) === "rejected") return found(undefined);
     if (method === "GET") return found(this.#toJson(pod));
     if (!JSON.stringify(body).includes(`"preconditions":{"uid":"${pod.uid}"}`)) return { code: 409, body: {} };
-    const unhealthy = this.#pods.filter((other) => other !== pod && this.#state(other) !== "healthy");
+    const partners = this.kafka.partnersOf(pod.id, this.#idsByState());
+    const unhealthy = this.#pods.flatMap((other) =>
+      other !== pod && partners.has(other.id) && this.#state(other) !== "healthy" ? other.name : [],
+    );
     const how = method === "POST" ? "evicted" : "deleted";
-    this.stops.push({ name: pod.name, how, state: this.#state(pod), unhealthy: unhealthy.map((other) => other.name) });
-    pod.deletedAt ??= this.now;
+    this.stops.push({ name: pod.name, how, state: this.#state(pod), at: this.now, unhealthy });
+    this.lose(name);
     return found({});
   }
 
@@ -279,9 +368,14 @@ export class SimulatedNodes {
         uid,
         creationTimestamp: formatTime(createdAt),
         labels: { "controller-revision-hash": revision },
-        ...(deletedAt !== undefined && { deletionTimestamp: formatTime(deletedAt) }),
+        annotations: { [CONFIG_REVISION_ANNOTATION]: revision },
+        ...(deletedAt !== undefined && {
+          deletionTimestamp: formatTime(deletedAt + GRACE_SECONDS * SECOND_MS),
+          deletionGracePeriodSeconds: GRACE_SECONDS,
+        }),
       },
       spec: {
+        nodeName: `host-${pod.id}`,
         containers: this.containers[revision],
         volumes: (revision === "new" ? this.newClaims : []).map((name) => ({ name, persistentVolumeClaim: {} })),
       },
@@ -289,6 +383,7 @@ export class SimulatedNodes {
         podIP: pod.name,
         conditions: [
           { type: "Ready", status: READY.includes(state) ? "True" : "False", lastTransitionTime },
+          { type: "ContainersReady", status: READY.includes(state) || this.#isOnDeadNode(pod) ? "True" : "False" },
           { type: "PodScheduled", status: state === "unschedulable" ? "False" : "True", message: "Insufficient cpu" },
         ],
         containerStatuses: CONTAINERS[state].map((container) => ({ ...running, ...container })),
@@ -296,27 +391,16 @@ export class SimulatedNodes {
     };
   }
 
-  #kafka(host: string | undefined, request: string): unknown {
-    if (this.kafkaError) throw this.kafkaError;
+  #idsByState(): NodeIdsByState {
     const idsIn = (states: readonly PodState[]): number[] =>
       this.#pods.filter((pod) => states.includes(this.#state(pod))).map(({ id }) => id);
-    const ids = this.#pods.map(({ id }) => id);
-    const killed = idsIn(["killed"]);
-    if (killed.includes(Number(host))) throw new TransientError("connect ECONNREFUSED");
-    if (request === "DescribeQuorum") {
-      const caughtUp = [this.leader, ...idsIn(["healthy", "sidecar-crashing"])];
-      const currentVoters = (ids.includes(this.leader) ? ids : [this.leader]).map((replicaId) => ({
-        replicaId,
-        lastCaughtUpTimestamp: caughtUp.includes(replicaId) ? BigInt(this.now) : -1n,
-      }));
-      const leaderId = killed.includes(this.leader) ? -1 : this.leader;
-      return { errorCode: 0, topics: [{ partitions: [{ leaderId, currentVoters }] }] };
-    }
-    const isrNodes = idsIn(IN_SYNC).filter((id) => !this.isReassigning || id !== 0);
-    const partitions = [{ partitionIndex: 0, leaderId: isrNodes[0] ?? -1, replicaNodes: ids, isrNodes }];
-    return {
-      brokers: idsIn(REGISTERED).map((nodeId) => ({ nodeId, host: String(nodeId), port: 9092 })),
-      topics: [{ name: "orders", partitions }],
+    this.#ids ??= {
+      all: this.#pods.map(({ id }) => id),
+      registered: idsIn(REGISTERED),
+      inSync: new Set(idsIn(IN_SYNC)),
+      caughtUp: idsIn(["healthy", "sidecar-crashing"]),
+      killed: idsIn(["killed"]),
     };
+    return this.#ids;
   }
 }
