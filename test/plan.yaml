@@ -36,6 +36,9 @@ clouds/forbiddenPods:
   class: rotation
   folders: [deploy/engine, deploy/progress]
   last: {passed: 1, seconds: 22, date: 2027-01-04, commit: 6a7b10f8}
+clouds/largeCluster:
+  class: rotation
+  folders: [deploy/status/format.ts, deploy/plan/planText.ts]
 clouds/loadBalancers:
   class: rotation
   folders: [components/externalAccess, deploy/cluster]
@@ -340,6 +343,8 @@ endurance/dnsCache:
   class: rotation
   folders: [components/brokers/job, components/rollout/job/settle, components/rollout/job/restart]
   last: {passed: 4, seconds: 616, date: 2027-01-01, commit: b192295a}
+endurance/emergencyResize:
+  class: release
 endurance/emptyVoter:
   class: rotation
   folders: [components/brokers/start]
@@ -595,6 +600,9 @@ endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
   last: {passed: 4, seconds: 314, date: 2027-01-01, commit: "2923dbd2"}
+endurance/rollback:
+  class: rotation
+  folders: [components/rollout/job/rollback, stacks/state/rollback]
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -748,3 +756,6 @@ kind/quickStart:
   class: rotation
   folders: [local, cli/start, cli/init, docs/clients.md, README.md, test/support/kind]
   last: {passed: 9, seconds: 494, date: 2026-12-31, commit: d62082dc}
+endurance/zoneRestarts:
+  class: rotation
+  folders: [components/rollout/job/restart/batch.ts, components/rollout/job/restart/brokers.ts]

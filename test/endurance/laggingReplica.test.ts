@@ -1,10 +1,9 @@
-/** Keeps a registered broker from replicating for ten minutes, while a deployment has to restart all brokers. */
+/** Keeps a registered broker from replicating while a deployment has to restart all brokers. */
 import assert from "node:assert/strict";
-import { setTimeout as sleep } from "node:timers/promises";
 import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
 import { blockConnections } from "../support/cluster/networkPartition.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
-import { trackStoppedPods } from "../support/cluster/restarts.ts";
+import { assertFailsAtPod, trackStoppedPods } from "../support/cluster/restarts.ts";
 import { BROKER_PODS, runUnderLoad, THREE_BROKERS } from "../support/cluster/threeBrokers.ts";
 
 const LAGGING = "kafka-1";
@@ -23,36 +22,39 @@ describe("a restart beside a lagging replica", function () {
   });
   after(() => platform.close());
 
-  async function assertWaits(deployment: Promise<unknown>, stopped: () => Promise<string[]>): Promise<void> {
-    const ended = deployment.then(() => assert.fail("the deployment ended while the replica was lagging"));
-    ended.catch(() => undefined);
-    const waiting = pollUntil(`the restart Job waits for ${LAGGING}`, 180, async () =>
-      (await platform.pods.jobLog("kafka-restart-brokers")).log.includes(
-        `waiting: ${LAGGING} is running, but is not Ready`,
-      ),
-    );
-    await Promise.race([waiting, ended]);
-    for (const end = Date.now() + WAIT_MS; Date.now() < end; ) {
-      await Promise.race([sleep(5_000), ended]);
-      assert.deepEqual(await stopped(), []);
-    }
-  }
-
-  it("stops nothing for ten minutes, and continues once the replica has caught up", () =>
-    runUnderLoad(platform, { event: "A restart waits for ten minutes beside a lagging replica" }, async () => {
-      const stopped = await trackStoppedPods(platform.pods);
-      const leaders = BROKER_PODS.filter((pod) => pod !== LAGGING);
-      const unblock = await blockConnections(platform.pods, LAGGING, leaders, REPLICATION_PORT);
-      let deployment: Promise<unknown>;
-      try {
-        await pollUntil(`${LAGGING} is not Ready`, 120, async () => !isPodReady(await platform.pods.get(LAGGING)));
-        deployment = platform.up({ kafka: { heap: "232m" } });
-        await assertWaits(deployment, stopped);
-      } finally {
-        // The rule has gone with the pod if the Job has wrongly stopped it.
-        if (!(await stopped()).includes(LAGGING)) unblock();
-      }
-      await deployment;
-      assert.deepEqual(await stopped(), BROKER_PODS);
-    }));
+  it("stops nothing, gives up after ten minutes, and is continued once the replica has caught up", () =>
+    runUnderLoad(
+      platform,
+      { event: "A restart gives up beside a replica that does not catch up, and the next deployment continues it" },
+      async () => {
+        const stopped = await trackStoppedPods(platform.pods);
+        const leaders = BROKER_PODS.filter((pod) => pod !== LAGGING);
+        const unblock = await blockConnections(platform.pods, LAGGING, leaders, REPLICATION_PORT);
+        const change = { kafka: { heap: "232m" } };
+        try {
+          await pollUntil(`${LAGGING} is not Ready`, 120, async () => !isPodReady(await platform.pods.get(LAGGING)));
+          const start = Date.now();
+          await assertFailsAtPod(
+            platform.up(change),
+            new RegExp(
+              `no progress for 10 minutes.*${LAGGING} is running, but is not Ready.*every pod that is lost returns`,
+              "s",
+            ),
+          );
+          const elapsed = Date.now() - start;
+          assert.ok(elapsed > WAIT_MS && elapsed < 1.3 * WAIT_MS, `the deployment failed after ${elapsed} ms`);
+          assert.deepEqual(await stopped(), []);
+          const { problems } = await platform.stack.status();
+          assert.match(
+            problems.map(({ message }) => message).join("\n"),
+            /Every pod of StatefulSet kafka that is lost returns with/,
+          );
+        } finally {
+          // The rule has gone with the pod if the Job has wrongly stopped it.
+          if (!(await stopped()).includes(LAGGING)) unblock();
+        }
+        await platform.up(change);
+        assert.deepEqual(await stopped(), BROKER_PODS);
+      },
+    ));
 });

@@ -23,6 +23,7 @@ const THREE_POOLS = {
   preset: "none",
   environment: "dev",
   security: { mode: "scram-tls" },
+  repair: { enabled: true },
   controllers: { ...SELFMONITOR_STAGING.controllers, replicas: 1 },
   kafka: {
     replicas: 0,
@@ -115,15 +116,18 @@ describe("restarts of three pools", function () {
     await assertNothingLost("A deployment restarts three pools, and a broker of the second pool is slow to catch up");
   });
 
-  it("stops at a change that breaks the second pool, and starts with that pool when the change is reverted", async () => {
+  it("rolls back the pool that a change breaks and the pool after it, and restarts only the first pool when the change is reverted", async () => {
     const replaced = await trackReplacedPods();
     // The JVM rejects a soft limit above the heap, and only the heap of pool b is that small.
     const broken = { kafka: { jvmOptions: ["-XX:SoftMaxHeapSize=240m"] } };
-    await assertFailsAtPod(platform.up(broken), /kafka-b-0 keeps crashing/);
+    await assertFailsAtPod(
+      platform.up(broken),
+      /kafka-b-0 keeps crashing.*StatefulSet kafka-b, kafka-c was rolled back .* all 3 pods are Ready/s,
+    );
     assert.deepEqual(await replaced(), ["kafka-a-0", "kafka-b-0"]);
 
     await platform.up();
-    assert.deepEqual(await restartOrder(), ["kafka-b-0", "kafka-a-0"]);
+    assert.deepEqual(await restartOrder(), ["kafka-a-0"]);
     assert.deepEqual(await replaced(), ["kafka-a-0", "kafka-b-0"]);
     await assertNothingLost("A setting prevents the second pool from starting, and is reverted");
   });

@@ -156,7 +156,10 @@ export class Pods {
       .sort((a, b) => made(b.metadata?.creationTimestamp) - made(a.metadata?.creationTimestamp));
     const labelSelector = `job-name=${job?.metadata?.name ?? name}`;
     const pods = await this.core.listNamespacedPod({ namespace: this.#namespace, labelSelector });
-    const pod = pods.items.at(-1)?.metadata?.name;
+    const [newest] = pods.items.sort(
+      (a, b) => made(b.metadata?.creationTimestamp) - made(a.metadata?.creationTimestamp),
+    );
+    const pod = newest?.metadata?.name;
     if (job === undefined || pod === undefined) throw new Error(`no Job ${name}-* with a pod`);
     const log = await this.core.readNamespacedPodLog({ namespace: this.#namespace, name: pod });
     return { succeeded: (job.status?.succeeded ?? 0) > 0, log };

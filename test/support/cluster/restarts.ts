@@ -8,6 +8,13 @@ import type { Pods } from "./kube.ts";
 export const listRestartsInLog = (log: string): string[] =>
   [...log.matchAll(/^(?:Restarting|Replacing) (\S+),/gm)].map(([, name = ""]) => name);
 
+/** Returns the pods that a Job has stopped without waiting in between. */
+export const listBatchesInLog = (log: string): string[][] =>
+  log
+    .split(/^\S+ is Ready again .*$/m)
+    .map(listRestartsInLog)
+    .filter(({ length }) => length > 0);
+
 /** Returns a function that lists the brokers and controllers that have been stopped or replaced since this call. */
 export async function trackStoppedPods(pods: Pods): Promise<() => Promise<string[]>> {
   const listRunning = async () =>

@@ -245,6 +245,12 @@ export class StackUnderTest {
     await stack.up({ target, configFile: this.#options.configFile, showSecrets: false });
   }
 
+  /** Runs `pulumi up` with the current stack file, without the deploy library. */
+  async plainUp(): Promise<void> {
+    const { stack } = await openPulumiStack(this.name, this.#options);
+    await stack.up({ configFile: this.#options.configFile, showSecrets: false });
+  }
+
   /** Runs an update that continues after a resource has failed, as `pulumi up --continue-on-error` does. */
   async upOnward(change: SettingsInput): Promise<void> {
     this.configure(change);
