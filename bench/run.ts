@@ -1,4 +1,5 @@
 /** `npm run bench [-- row …]` runs the benchmarks, prints the results and writes them to bench/results.md. */
+
 import { Command } from "commander";
 import { RELEASE_NAME } from "./release.ts";
 import { describeConditions, writeBenchResults } from "./report.ts";
@@ -12,8 +13,10 @@ import { reassignmentBenchmark } from "./rows/reassign.ts";
 import { rollingRestartBenchmark } from "./rows/roll.ts";
 import { securityOverheadBenchmark } from "./rows/security.ts";
 import { sidecarBenchmark } from "./rows/sidecar.ts";
+import { clusterSizeBenchmark } from "./rows/size.ts";
 import { npmStartBenchmark } from "./rows/start.ts";
 import { teamRequestBenchmark } from "./rows/teamRequest.ts";
+import { zoneRestartBenchmark } from "./rows/zones.ts";
 
 const rows: readonly BenchScenario[] = [
   npmStartBenchmark,
@@ -25,6 +28,8 @@ const rows: readonly BenchScenario[] = [
   securityOverheadBenchmark,
   reassignmentBenchmark,
   rollingRestartBenchmark,
+  zoneRestartBenchmark,
+  clusterSizeBenchmark,
   stackEditBenchmark,
   teamRequestBenchmark,
 ];

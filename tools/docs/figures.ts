@@ -36,6 +36,8 @@ const PUBLISHED_BENCHMARKS = [
   "new-cluster",
   "team-request",
   "roll",
+  "zones",
+  "size",
   "reassign",
   "security",
   "sidecar",

@@ -81,14 +81,23 @@ describe("the benchmark roll", () => {
 });
 
 describe("the rows of the benchmark roll", () => {
-  it("show the release against the same baseline, except for a Job that it lacks", () => {
-    const times = { beforeFirstStop: 1, afterLastReady: 1, total: 1, longestPause: 1, p99: 1, idlePercent: 50 };
+  it("compare with the release, except for a Job that it lacks, and judge the pause only with busy cores", () => {
+    const times = { beforeFirstStop: 1, afterLastReady: 1, total: 1, longestPause: 1_000, p99: 1, idlePercent: 50 };
     const ours = { ...times, restart: 12_000, jobs: new Map([["new", 1_000]]) };
-    const rows = toMeasurements({ rounds: [ours], baseline: 10_000 }, [{ ...times, restart: 20_000, jobs: new Map() }]);
-    const [{ figure, previous, met } = {}] = rows;
-    assert.deepEqual([figure, met], ["1.20× (12.00 s against 10.00 s)", true]);
-    assert.equal(previous, "2.00× (20.00 s against 10.00 s)");
-    const without = rows.filter((row) => row.previous === undefined).map(({ what }) => what);
-    assert.deepEqual(without, ["The Job `new`"]);
+    const theirs = { ...times, restart: 20_000, jobs: new Map() };
+    const rows = toMeasurements(
+      { rounds: [ours], busyRounds: [ours], baseline: 10_000 },
+      { rounds: [theirs], busyRounds: [{ ...theirs, longestPause: 2_000 }] },
+    );
+    assert.deepEqual(
+      rows.filter(({ goal }) => goal).map(({ figure, met }) => [figure, met]),
+      [
+        ["1.20× (12.00 s against 10.00 s)", true],
+        ["0.60× (12.00 s against 20.00 s)", true],
+        ["1.00× (0.00 s against 0.00 s)", false],
+        ["0.50× (1.00 s against 2.00 s)", true],
+      ],
+    );
+    assert.equal(rows.find(({ what }) => what === "The Job `new`")?.figure, "1.00 s");
   });
 });
