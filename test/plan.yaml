@@ -345,6 +345,7 @@ endurance/dnsCache:
   last: {passed: 4, seconds: 616, date: 2027-01-01, commit: b192295a}
 endurance/emergencyResize:
   class: release
+  last: {passed: 1, seconds: 58, date: 2027-01-04, commit: 6e3c9493}
 endurance/emptyVoter:
   class: rotation
   folders: [components/brokers/start]
@@ -603,6 +604,7 @@ endurance/revokedIdentities:
 endurance/rollback:
   class: rotation
   folders: [components/rollout/job/rollback, stacks/state/rollback]
+  last: {passed: 4, seconds: 792, date: 2027-01-04, commit: 6e3c9493}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -759,3 +761,4 @@ kind/quickStart:
 endurance/zoneRestarts:
   class: rotation
   folders: [components/rollout/job/restart/batch.ts, components/rollout/job/restart/brokers.ts]
+  last: {passed: 2, seconds: 211, date: 2027-01-04, commit: 6e3c9493}
