@@ -45,7 +45,7 @@ const isAtOrBelow = (path: string, parents: readonly string[]): boolean =>
   parents.some((parent) => path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`));
 
 /** @param changed the paths of all settings that change together with this one */
-export function isReversibleSetting(path: string, changed: readonly string[]): boolean {
+function isReversibleSetting(path: string, changed: readonly string[]): boolean {
   const keys = parseSettingPath(path);
   if (keys[1] === "config" && FORMAT_PROPERTIES.includes(keys[2] ?? "")) return false;
   const isUnchanged = (other: readonly string[]): boolean =>

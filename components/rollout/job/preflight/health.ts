@@ -10,10 +10,10 @@ import {
   type PartitionState,
   readClusterState,
 } from "../../../../kafka/admin/clusterState.ts";
+import { readMinIsr } from "../../../../kafka/admin/fewReplicas.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../../../kafka/client/quorum.ts";
 import { describeErrorCode } from "../../../../kafka/client/retry.ts";
-import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
 import { MIN_ISR_KEY } from "../../../../kafka/properties.ts";
 import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
@@ -125,8 +125,7 @@ function offlineProblems({ partitions }: ClusterState): string[] {
 
 async function minIsrProblems(cluster: KafkaClusterClient, state: ClusterState): Promise<string[]> {
   const short = state.partitions.filter(({ isr, replicas }) => isr.length < replicas.length);
-  const described = await describeTopicConfigs(cluster, [...new Set(short.map(({ topic }) => topic))], [MIN_ISR_KEY]);
-  const minimum = new Map(described.map(({ resourceName, configs }) => [resourceName, Number(configs[0]?.value ?? 1)]));
+  const minimum = await readMinIsr(cluster, [...new Set(short.map(({ topic }) => topic))]);
   const below = short.filter(({ topic, isr }) => isr.length < (minimum.get(topic) ?? 1));
   return describePartitions(
     `below ${MIN_ISR_KEY}`,
