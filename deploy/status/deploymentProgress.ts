@@ -8,8 +8,8 @@ import {
   parseRolloutRecord,
   ROLLOUT_STASH_NAME,
   type RolloutProgress,
-  type RolloutRecord,
   resolveProgress,
+  type StoredRolloutRecord,
 } from "../../stacks/state/read.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import type { Message } from "../engine/results.ts";
@@ -51,7 +51,7 @@ export function readPreviousRecords(state: ExportedState): PreviousUpdate {
   const stash = (name: string): unknown =>
     state.resources?.find(({ urn }) => urn.endsWith(`::pulumi:index:Stash::${name}`))?.outputs?.["input"];
   const { appliedShape, stepsFinished } = stackOutputsOf(state);
-  const begun = parseRolloutRecord(stash(ROLLOUT_STASH_NAME) as RolloutRecord | undefined);
+  const begun = parseRolloutRecord(stash(ROLLOUT_STASH_NAME) as StoredRolloutRecord | undefined);
   const finished = parseFinishedUpdateRecord(stash(FINISHED_UPDATE_STASH_NAME));
   const applied = finished?.settings ?? parseAppliedOutput(appliedShape);
   if (applied === undefined) return { record: begun };

@@ -11,6 +11,7 @@ import {
   PLATFORM_RESOURCE_TYPE,
   type PlatformLocation,
   parseAppliedOutput,
+  parseFinishedUpdateRecord,
   REUSED_VALUES_STASH_NAME,
   resourceNamePrefix,
   type StackState,
@@ -121,9 +122,8 @@ export function extractFootprint(state: StackState, location: PlatformLocation):
   );
   const recordedId = name === undefined && isOfNamedPlatform ? undefined : exportedId;
   const finished = outputsOf("pulumi:index:Stash", FINISHED_UPDATE_STASH_NAME);
-  const appliedEnvironment =
-    readStoredText(finished, "input", "settings", "environment") ??
-    parseAppliedOutput(outputs?.["appliedShape"])?.["environment"];
+  const record = parseFinishedUpdateRecord(isJsonObject(finished) ? revealSecret(finished["input"]) : undefined);
+  const appliedEnvironment = (record?.settings ?? parseAppliedOutput(outputs?.["appliedShape"]))?.["environment"];
   return {
     namespace:
       readStoredText(secret, "metadata", "namespace") ??

@@ -30,6 +30,7 @@ import {
   type ProviderConfig,
   type StateResources,
 } from "./engineCalls.ts";
+import { type StoredSettings, ungroupSettings } from "./settingGroups.ts";
 import type { UsedIdentities } from "./usedIdentities/format.ts";
 
 export const PLATFORM_RESOURCE_TYPE = "kafka-platform:index:KafkaPlatform";
@@ -87,6 +88,12 @@ export interface RolloutRecord extends RolloutState {
   readonly manualTemplates?: PodTemplateDigests;
 }
 
+/** The form in which the state contains a rollout record. */
+export type StoredRolloutRecord = Omit<RolloutRecord, "edits" | "leftOut"> & {
+  readonly edits?: readonly StoredSettings[];
+  readonly leftOut?: StoredSettings;
+};
+
 /**
  * The rollout record of the first two releases, which stored settings as lines in the format of the output
  * `appliedShape`.
@@ -104,7 +111,6 @@ export interface RecordedHeldChange {
  * contained the rest.
  */
 export interface FinishedUpdateRecord {
-  readonly format: 2;
   /** The number of the deployment's rollout record. */
   readonly number: number;
   readonly settings: AppliedSettingsByPath;
@@ -116,10 +122,19 @@ export interface FinishedUpdateRecord {
 }
 
 /**
+ * The form in which the state contains a finished record. Format 3 means that the settings are grouped. A release up to
+ * 0.6.0 ignores such a record, and reads the outputs instead.
+ */
+export type StoredFinishedUpdateRecord = Omit<FinishedUpdateRecord, "settings"> & {
+  readonly format: 2 | 3;
+  readonly settings: StoredSettings;
+};
+
+/**
  * How far a deployment got. A complete deployment reports the number of its rollout record. An incomplete deployment
  * reports the whole record, because with `--target` it may have changed nodes without storing the record in its Stash.
  */
-export type RolloutProgress = number | RolloutRecord;
+export type RolloutProgress = number | StoredRolloutRecord;
 
 /**
  * Everything that the state records about the previous deployment. A stack that was never deployed has none of these
@@ -226,7 +241,7 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
   const applied = finished?.settings ?? parseAppliedOutput(appliedShape);
   await assertSupportedPulumi(applied !== undefined);
   const begun = parseRolloutRecord(
-    readStashInput(resources, location, ROLLOUT_STASH_NAME) as RolloutRecord | undefined,
+    readStashInput(resources, location, ROLLOUT_STASH_NAME) as StoredRolloutRecord | undefined,
   );
   const storedValues = (readStashInput(resources, location, REUSED_VALUES_STASH_NAME) ?? {}) as GeneratedValues;
   const clusterIdResource =
@@ -319,17 +334,25 @@ export const parseAppliedOutput = (appliedShape: unknown): AppliedSettingsByPath
   typeof appliedShape === "string" ? parseAppliedValues(appliedShape) : undefined;
 
 /** Parses the input of the `applied` Stash. Returns undefined if there is no input, or if it is older than format 2. */
-export const parseFinishedUpdateRecord = (stashInput: unknown): FinishedUpdateRecord | undefined =>
-  (stashInput as Partial<FinishedUpdateRecord> | null | undefined)?.format === 2
-    ? (stashInput as FinishedUpdateRecord)
-    : undefined;
+export function parseFinishedUpdateRecord(stashInput: unknown): FinishedUpdateRecord | undefined {
+  const stored = stashInput as StoredFinishedUpdateRecord | null | undefined;
+  if (stored?.format !== 2 && stored?.format !== 3) return undefined;
+  return { ...stored, settings: ungroupSettings(stored.settings) };
+}
 
 /** Parses the input of the `steps` Stash, and converts the legacy format. Returns undefined if there is no input. */
 export function parseRolloutRecord(
-  stashInput: RolloutRecord | LegacyRolloutRecord | undefined,
+  stashInput: StoredRolloutRecord | LegacyRolloutRecord | undefined,
 ): RolloutRecord | undefined {
-  if (stashInput === undefined || "format" in stashInput) return stashInput;
-  return { ...stashInput, format: 2, begun: stashInput.begun.map((lines) => parseAppliedValues(lines.join("\n"))) };
+  if (stashInput === undefined) return undefined;
+  if (!("format" in stashInput))
+    return { ...stashInput, format: 2, begun: stashInput.begun.map((lines) => parseAppliedValues(lines.join("\n"))) };
+  const { edits, leftOut, ...others } = stashInput;
+  return {
+    ...others,
+    ...(edits && { edits: edits.map(ungroupSettings) }),
+    ...(leftOut && { leftOut: ungroupSettings(leftOut) }),
+  };
 }
 
 /**

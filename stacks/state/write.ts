@@ -23,7 +23,6 @@ import {
 import { isOutputKnown, isSkippedAfterFailure } from "./engineCalls.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
-  type FinishedUpdateRecord,
   PLAN_OUTPUT_NAMES,
   type PlanOutputs,
   type PodTemplateDigests,
@@ -33,8 +32,11 @@ import {
   ROLLOUT_STASH_NAME,
   type RolloutProgress,
   type RolloutRecord,
+  type StoredFinishedUpdateRecord,
+  type StoredRolloutRecord,
 } from "./read.ts";
 import { podTemplateDigests } from "./restartPlan.ts";
+import { groupSettings } from "./settingGroups.ts";
 
 /**
  * Writes the rollout record, which marks the deployment as started. It is written before all other resources, not only
@@ -45,9 +47,15 @@ export function writeRolloutRecord(
   settings: Settings,
   { prefix, options }: ResourceScope,
 ): pulumi.Stash {
-  const input: RolloutRecord = { ...record, settings: settingsDigest(settings) };
+  const input = toStoredRolloutRecord({ ...record, settings: settingsDigest(settings) });
   return new pulumi.Stash(prefix + ROLLOUT_STASH_NAME, { input }, options);
 }
+
+const toStoredRolloutRecord = (record: RolloutRecord): StoredRolloutRecord => ({
+  ...record,
+  ...(record.edits && { edits: record.edits.map(groupSettings) }),
+  ...(record.leftOut && { leftOut: groupSettings(record.leftOut) }),
+});
 
 export interface CompletionOutputs {
   /** Whether the deployment did everything that the settings require. This is not exported as a stack output. */
@@ -59,7 +67,7 @@ export interface CompletionOutputs {
  * Records that the deployment has finished.
  * @param rolloutStash the result of {@link writeRolloutRecord}
  * @param dependencies the resources that must be ready first, together with their own dependencies
- * @param held see {@link FinishedUpdateRecord.held}
+ * @param held see {@link StoredFinishedUpdateRecord.held}
  */
 export function writeFinishedUpdateRecord(
   record: RolloutRecord,
@@ -70,20 +78,23 @@ export function writeFinishedUpdateRecord(
   held?: RecordedHeldChange,
 ): CompletionOutputs {
   const { number } = record;
-  const isRecorded = pulumi.output(rolloutStash.input).apply((stored: RolloutRecord) => stored.number === number);
-  const finished = {
-    format: 2,
+  const isRecorded = pulumi.output(rolloutStash.input).apply((stored: StoredRolloutRecord) => stored.number === number);
+  const values = flattenAppliedSettings(settings);
+  const storedSettings = groupSettings(values);
+  const finished: StoredFinishedUpdateRecord = {
+    format: storedSettings === values ? 2 : 3,
     number,
-    settings: flattenAppliedSettings(settings),
+    settings: storedSettings,
     podTemplates: podTemplateDigests(settings),
     ...(record.approvals?.id !== undefined && { usedApprovals: record.approvals.id }),
     ...(held && { held: { change: held.change, losses: held.losses } }),
-  } as const;
-  const isApplied = stashAfterDeploymentCompletes(finished satisfies FinishedUpdateRecord, dependencies, scope);
+  };
+  const isApplied = stashAfterDeploymentCompletes(finished, dependencies, scope);
   // Waiting for both Stashes here delays all of the stack's outputs until the deployment has finished, because Pulumi
   // writes the outputs together once the last one is known.
   const isFinished = pulumi.all([isRecorded, isApplied]).apply((both) => both.every(Boolean));
-  return { isComplete: isFinished, stepsFinished: isFinished.apply((complete) => (complete ? number : record)) };
+  const stepsFinished = isFinished.apply((complete) => (complete ? number : toStoredRolloutRecord(record)));
+  return { isComplete: isFinished, stepsFinished };
 }
 
 /**

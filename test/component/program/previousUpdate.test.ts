@@ -1,9 +1,20 @@
 /** Tests how a deployment continues from the state that the previous deployment left. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
+import { ROOT_RESOURCE_SCOPE } from "../../../components/shared/scope.ts";
+import { FIRST_ROLLOUT_RECORD } from "../../../stacks/contents.ts";
+import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import type { StateResources } from "../../../stacks/state/engineCalls.ts";
-import type { FinishedUpdateRecord, RolloutRecord } from "../../../stacks/state/read.ts";
+import {
+  type FinishedUpdateRecord,
+  parseAppliedOutput,
+  parseFinishedUpdateRecord,
+  parseRolloutRecord,
+  type RolloutRecord,
+} from "../../../stacks/state/read.ts";
+import { writeRolloutRecord } from "../../../stacks/state/write.ts";
 import { type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
+import { settings as resolveSettings } from "../../support/settings/deployments.ts";
 
 async function run(
   stack: SettingsInput,
@@ -77,6 +88,54 @@ describe("the state of an earlier release", function () {
     const { outputs } = await run({ ...stack(), allowUnsafe }, last);
     assert.match(String(outputs["appliedShape"]), /^kafka\.replicas = 3$/m);
     assert.equal(outputs["restartPlan"], undefined);
+  });
+});
+
+describe("the state of a stack with more than 1,000 settings", function () {
+  this.timeout(240_000);
+  const stack = (topics: number): SettingsInput => ({
+    preset: "none",
+    topics: {
+      items: Object.fromEntries(Array.from({ length: topics }, (_, index) => [`t${index}`, { partitions: 1 }])),
+    },
+  });
+  const largestMap = (value: unknown): number =>
+    typeof value === "object" && value !== null
+      ? Math.max(Object.keys(value).length, ...Object.values(value).map(largestMap))
+      : 0;
+  const stashesOf = (found: MockedRun<unknown>) => ({
+    steps: stashOf(found, "steps"),
+    applied: stashOf(found, "applied"),
+  });
+
+  it("has no large map, and continues like the single map of release 0.6.0", async () => {
+    const first = await run(stack(1_200));
+    const grouped = stashesOf(first);
+    const settings = parseAppliedOutput(first.outputs["appliedShape"]);
+    assert.ok(largestMap(grouped) <= 256);
+    assert.deepEqual(parseFinishedUpdateRecord(grouped.applied)?.settings, settings);
+    const released = { ...grouped, applied: { ...(grouped.applied as object), format: 2, settings } };
+    // Without `appliedShape`, the settings can only come from the Stash.
+    const outputs = { clusterId: first.outputs["clusterId"] };
+    const fromGrouped = await run(stack(1_201), outputs, stateOf(grouped));
+    const fromReleased = await run(stack(1_201), outputs, stateOf(released));
+    assert.deepEqual(stashesOf(fromReleased), stashesOf(fromGrouped));
+    assert.deepEqual(Object.keys((stashOf(fromGrouped, "steps") as RolloutRecord).edits?.[0] ?? {}), [
+      "topics.items.t1200",
+    ]);
+  });
+
+  it("remembers thousands of edits and removed topics without a large map", async () => {
+    const settings = resolveSettings(stack(1_200));
+    const values = flattenAppliedSettings(settings);
+    const record = { ...FIRST_ROLLOUT_RECORD, edits: [values], leftOut: values };
+    const written = await runWithMocks(() => writeRolloutRecord(record, settings, ROOT_RESOURCE_SCOPE).urn, {
+      stack: "dev",
+    });
+    const steps = stashOf(written, "steps") as RolloutRecord;
+    assert.ok(largestMap(steps) <= 256);
+    const { edits, leftOut } = parseRolloutRecord(steps) ?? {};
+    assert.deepEqual([edits, leftOut], [[values], values]);
   });
 });
 
