@@ -42,13 +42,20 @@ const SIGNAL_EXIT_CODES = [137, 143];
 /** Returns how often the container has exited, if it failed by itself the last time, and otherwise 0. */
 export function countExitsUpToCrash(status: ContainerStatus): number {
   const { exitCode = 0, reason } = lastExit(status) ?? {};
-  const isCrash = reason === "OOMKilled" || (exitCode !== 0 && !SIGNAL_EXIT_CODES.includes(exitCode));
+  // After a reset of the Kubernetes node, containerd reports the reason Unknown with exit code 255.
+  const wasStopped = reason === "Unknown" || SIGNAL_EXIT_CODES.includes(exitCode);
+  const isCrash = reason === "OOMKilled" || (exitCode !== 0 && !wasStopped);
   // The kubelet counts a restart only when it starts the next container.
   return isCrash ? (status.restartCount ?? 0) + (status.state?.running ? 0 : 1) : 0;
 }
 
 /** The kubelet, too, forgets earlier crashes once a container has run for ten minutes. */
 const STABLE_RUN_MS = 600_000;
+
+export function hasExitedRecently(status: ContainerStatus): boolean {
+  const { finishedAt } = lastExit(status) ?? {};
+  return finishedAt !== undefined && Date.now() - new Date(finishedAt).getTime() < STABLE_RUN_MS;
+}
 
 /** A server that had run for a long time, for example until a power loss, is expected to recover by itself. */
 function endedStableRun(status: ContainerStatus): boolean {

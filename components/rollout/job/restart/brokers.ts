@@ -32,7 +32,7 @@ export class BrokerRestart {
   readonly #cluster: KafkaClusterClient;
   readonly #declaredIds: ReadonlySet<number>;
   readonly #say: (line: string) => void;
-  #lag = new ReplicaLagWatch();
+  readonly #lag = new ReplicaLagWatch();
   #mayHaveThrottles = true;
   #hasListedTopics = false;
   /** Explains the size of the batch that was chosen last. It is printed only if that batch really stops. */
@@ -122,9 +122,7 @@ export class BrokerRestart {
    * A cluster that does not answer makes no progress.
    * @param holdsLease whether the throttles may be removed, which may be what the replicas are waiting for
    */
-  async isCatchingUp(havePodsChanged: boolean, holdsLease: boolean): Promise<boolean> {
-    // A broker that has been away lags more than it did before.
-    if (havePodsChanged) this.#lag = new ReplicaLagWatch();
+  async isCatchingUp(holdsLease: boolean): Promise<boolean> {
     try {
       const state = await readClusterState(this.#cluster);
       const hasShrunk = await this.#lag.hasShrunk(this.#cluster, state);

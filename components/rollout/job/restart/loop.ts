@@ -31,7 +31,7 @@ export interface RestartTarget {
    */
   stop(pod: NodePod, joinsBatch: boolean): Promise<string | undefined>;
   /** See {@link CatchUpCheck}. Without this method, a run that makes no progress waits until its deadline. */
-  isCatchingUp?(havePodsChanged: boolean): Promise<boolean>;
+  isCatchingUp?(): Promise<boolean>;
   /** Runs once the restarted pods are Ready, and before the next pod stops. */
   afterReturn?(): Promise<void>;
 }
@@ -92,6 +92,21 @@ interface PodRecord {
   returned?: { readonly uid: string | undefined; readonly crashes: number };
 }
 
+const hasNewTemplate = ({ required, restartReason }: NodePod): boolean =>
+  required === "changed" && restartReason === undefined;
+
+function createRecord(pod: NodePod): PodRecord {
+  const record = {
+    initialFault: pod.fault,
+    unreadySince: undefined,
+    unreadyUids: new Set<string>(),
+    stopped: undefined,
+  };
+  // An interrupted run may have restarted the pod, and could not see this crash.
+  const hasMissedCrash = pod.isReady && hasNewTemplate(pod) && pod.lastCrash?.isRecent === true;
+  return hasMissedCrash ? { ...record, returned: { uid: pod.uid, crashes: 0 } } : record;
+}
+
 /** `waiting` lists what the next round waits for, and `problems` ends the run. */
 type Round = { readonly waiting: readonly string[] } | { readonly problems: readonly string[] };
 
@@ -147,8 +162,7 @@ class RestartRun {
     this.#target = target;
     this.#options = options;
     this.#clock = clock;
-    const isCatchingUp: CatchUpCheck = async (havePodsChanged) =>
-      (await target.isCatchingUp?.(havePodsChanged)) === true;
+    const isCatchingUp: CatchUpCheck = async () => (await target.isCatchingUp?.()) === true;
     this.progress = new ProgressWatch(() => clock.now(), isCatchingUp);
   }
 
@@ -220,8 +234,7 @@ class RestartRun {
 
   /** A pod that this run has stopped counts as stopping, even if the API server does not show that yet. */
   #observe(found: NodePod): NodePod {
-    const initial = { initialFault: found.fault, unreadySince: undefined, stopped: undefined };
-    const record = this.#records.get(found.name) ?? { ...initial, unreadyUids: new Set<string>() };
+    const record = this.#records.get(found.name) ?? createRecord(found);
     this.#records.set(found.name, record);
     const isStale = found.uid !== undefined && found.uid === record.stopped?.uid;
     const stopping = { uid: undefined, isReady: false, isServing: false, fault: undefined, condition: "is stopping" };
@@ -280,7 +293,7 @@ class RestartRun {
   #noteReturn(pod: NodePod): void {
     const record = this.#record(pod);
     if (!pod.isReady) return;
-    const isRestarted = record.stopped !== undefined || (pod.required === "changed" && pod.restartReason === undefined);
+    const isRestarted = record.stopped !== undefined || hasNewTemplate(pod);
     if (isRestarted && record.returned?.uid !== pod.uid)
       record.returned = { uid: pod.uid, crashes: pod.lastCrash?.number ?? 0 };
     if (record.stopped === undefined) return;

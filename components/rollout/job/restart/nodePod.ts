@@ -6,6 +6,7 @@ import type { KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts
 import {
   type ContainerStatus,
   countExitsUpToCrash,
+  hasExitedRecently,
   hasPulledImage,
   isContainerFailing,
   ranOutOfMemory,
@@ -30,7 +31,7 @@ export interface PodStatus {
   /** Set while the pod does work whose progress cannot be measured, such as a controlled shutdown or log recovery. */
   readonly isBusy?: boolean;
   /** Set if the server has crashed. `number` grows with each crash, and `cause` continues a sentence about the pod. */
-  readonly lastCrash?: { readonly number: number; readonly cause: string };
+  readonly lastCrash?: { readonly number: number; readonly cause: string; readonly isRecent: boolean };
 }
 
 export interface NodePod extends PodStatus {
@@ -96,7 +97,8 @@ export function readPodStatus(pod: PodJson | undefined): PodStatus {
   const number = server ? countExitsUpToCrash(server) : 0;
   const status = {
     ...{ uid, isReady, isServing, completedSteps: steps.filter(Boolean).length },
-    ...(server && number > 0 && { lastCrash: { number, cause: describeExit(server) } }),
+    ...(server &&
+      number > 0 && { lastCrash: { number, cause: describeExit(server), isRecent: hasExitedRecently(server) } }),
   };
   if (isReady) return { ...status, condition: "is Ready" };
   const unready = { ...status, unreadySince: parseTime(ready?.lastTransitionTime ?? creationTimestamp) };

@@ -6,11 +6,8 @@ export const STALL_MS = 600_000;
 /** Measuring the lag asks every broker, so an ordinary restart should be over before the first measurement. */
 const MEASURE_EVERY_MS = 30_000;
 
-/**
- * Returns whether a replica has come closer to its leader since the previous call, and never fails.
- * @param havePodsChanged whether a pod has been stopping or starting since that call
- */
-export type CatchUpCheck = (havePodsChanged: boolean) => Promise<boolean>;
+/** Returns whether a replica has come closer to its leader since the previous call, and never fails. */
+export type CatchUpCheck = () => Promise<boolean>;
 
 export class ProgressWatch {
   readonly #now: () => number;
@@ -19,7 +16,6 @@ export class ProgressWatch {
   readonly #seenSteps = new Set<string>();
   #progressAt: number;
   #measuredAt = 0;
-  #havePodsChanged = false;
 
   constructor(now: () => number, isCatchingUp: CatchUpCheck) {
     this.#now = now;
@@ -34,16 +30,13 @@ export class ProgressWatch {
   observe(pods: readonly NodePod[]): void {
     const known = this.#seenSteps.size;
     for (const { name, uid, completedSteps } of pods) this.#seenSteps.add([name, uid, completedSteps].join());
-    if (this.#seenSteps.size === known && pods.every(({ isBusy }) => isBusy !== true)) return;
-    this.#havePodsChanged = true;
-    this.noteProgress();
+    if (this.#seenSteps.size > known || pods.some(({ isBusy }) => isBusy === true)) this.noteProgress();
   }
 
   async hasStalled(): Promise<boolean> {
     if (this.#now() - Math.max(this.#progressAt, this.#measuredAt) >= MEASURE_EVERY_MS) {
       this.#measuredAt = this.#now();
-      if (await this.#isCatchingUp(this.#havePodsChanged)) this.noteProgress();
-      this.#havePodsChanged = false;
+      if (await this.#isCatchingUp()) this.noteProgress();
     }
     return this.#now() - this.#progressAt >= STALL_MS;
   }

@@ -276,8 +276,8 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     return refusal;
   }
 
-  async isCatchingUp(havePodsChanged: boolean): Promise<boolean> {
-    return (await this.#brokers?.isCatchingUp(havePodsChanged, this.#hasWork)) ?? false;
+  async isCatchingUp(): Promise<boolean> {
+    return (await this.#brokers?.isCatchingUp(this.#hasWork)) ?? false;
   }
 
   async afterReturn(): Promise<void> {

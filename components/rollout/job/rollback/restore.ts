@@ -73,7 +73,9 @@ export async function restoreTemplate(
   // The list is older than the pods if a deployment failed after its restart, or used `--target`. This check also keeps
   // the rollback from undoing the fix of a complete outage.
   if (!earlierPods.some((pod) => isPodOfTemplate(pod, template)))
-    throw new Error("none of its pods was Ready with the template of the last finished deployment");
+    throw new Error(
+      "none of its pods was Ready with the template of the last finished deployment since the Job's pod started",
+    );
   await restoreConfig(api, objects, name, true);
   await applyAsPulumi(api, { ...listed, manifest }, live);
 }

@@ -137,6 +137,10 @@ class Rollback {
     );
   }
 
+  #listCrashedPods(set: DeployedNodeSet): ObservedPod[] {
+    return this.#pods.filter((found) => found.set === set && !found.isOutdated && readPodStatus(found.pod).lastCrash);
+  }
+
   /** A StatefulSet whose restart has finished keeps its template, which is a state that every restart passes through. */
   #isUnfinished(set: DeployedNodeSet): boolean {
     if (readOwnRecord(this.#initial.get(set), this.#context.job)) return true;
@@ -156,13 +160,10 @@ class Rollback {
       return { isRolledBack: false, lines: [describeRisk(unfinished, input?.obstacle)] };
     const [restored, lines]: [DeployedNodeSet[], string[]] = [[], []];
     for (const set of unfinished) {
-      const failing = this.#listFailingPods(set);
-      const isToBlame =
-        crashedLate || (cause !== WINDOW_CLOSED && failing.some(({ name }) => !this.#wasDown.has(name)));
+      const failing = crashedLate ? this.#listCrashedPods(set) : this.#listFailingPods(set);
+      const isToBlame = cause !== WINDOW_CLOSED && failing.some(({ name }) => crashedLate || !this.#wasDown.has(name));
       const failedTemplate = isToBlame ? input.templates[set.name] : undefined;
-      this.#printLastOutput(
-        crashedLate ? this.#pods.filter((found) => found.set === set && readPodStatus(found.pod).lastCrash) : failing,
-      );
+      this.#printLastOutput(failing);
       const failure = await this.#restore(set, {
         cause: cause.slice(0, MAX_CAUSE_LENGTH),
         failedTemplate,
@@ -234,7 +235,9 @@ class Rollback {
           : {};
       });
     const context = { ...this.#context, window: undefined };
-    const unready = await restartGroups(context, [this.#group], () => select, deadline).then(
+    // A batch would put more load on the other zones, whose brokers may still have the template that crashes.
+    const group = { ...this.#group, batchSize: 1 };
+    const unready = await restartGroups(context, [group], () => select, deadline).then(
       ({ problems, ignored }) => [...problems, ...ignored],
       (error: unknown) => {
         if (error instanceof LeaseLostError) throw error;

@@ -31,6 +31,8 @@ export const GRACE_SECONDS = 300;
 /** The seconds that a pod takes to stop, to start and to catch up, and for which a killed server still looks healthy. */
 const TIMES = { stop: 3, start: 5, catchUp: 3, killed: 10 };
 
+const START_TIME = "2026-12-01T00:00:00Z";
+
 const STARTED = { name: "kafka", started: true };
 const CRASH = {
   started: false,
@@ -58,6 +60,17 @@ const CONTAINERS = {
   crashed: [{ name: "kafka", started: false, state: CRASH.lastState }],
   /** Somebody has killed the server, and the kubelet has noticed that. */
   terminated: [{ name: "kafka", started: false, state: { terminated: { exitCode: 137 } } }],
+  /** The pod's Kubernetes node has been reset, and is back. */
+  "node-reset": [{ name: "kafka", started: false, state: { terminated: { exitCode: 255, reason: "Unknown" } } }],
+  /** The server has crashed at the start of the simulation, and is healthy again. */
+  recovered: [
+    {
+      ...STARTED,
+      restartCount: 1,
+      state: { running: {} },
+      lastState: { terminated: { exitCode: 1, finishedAt: START_TIME } },
+    },
+  ],
   unpullable: [{ name: "kafka", state: { waiting: { reason: "ImagePullBackOff", message: "manifest unknown" } } }],
   unschedulable: [],
   /** The API server rejects the pod, so it does not exist. */
@@ -66,7 +79,7 @@ const CONTAINERS = {
 };
 export type PodState = keyof typeof CONTAINERS;
 
-const READY: readonly PodState[] = ["healthy", "killed"];
+const READY: readonly PodState[] = ["healthy", "killed", "recovered"];
 const IN_SYNC: readonly PodState[] = [...READY, "sidecar-crashing"];
 const REGISTERED: readonly PodState[] = [...IN_SYNC, "lagging"];
 
@@ -119,7 +132,7 @@ export const changedSet = (name: string, replicas: number, firstId = 0): Deploye
 const formatTime = (milliseconds: number): string => new Date(milliseconds).toISOString();
 
 export class SimulatedNodes {
-  now = Date.parse("2026-12-01T00:00:00Z");
+  now = Date.parse(START_TIME);
   readonly role: NodeRole;
   readonly sets: readonly DeployedNodeSet[];
   readonly stops: PodStop[] = [];

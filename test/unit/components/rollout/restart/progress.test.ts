@@ -42,6 +42,13 @@ describe("the progress of a restart", () => {
     assertBetween(seconds, 600, 700);
   });
 
+  it("counts a lag that falls steadily, although it was smaller before a network fault", async () => {
+    const nodes = new SimulatedNodes().break("kafka-0", "lagging", 2_000);
+    const start = nodes.now;
+    nodes.kafka.lag = () => (nodes.now - start < 100_000 ? 1_000 : 3_000_000 - (nodes.now - start));
+    assert.deepEqual((await nodes.run()).problems, []);
+  });
+
   it("counts a lag that shrinks again after the broker has crashed and recovered its logs", async () => {
     const nodes = new SimulatedNodes([changedSet("kafka", 3), { ...changedSet("a", 1, 10), restart: "none" }]);
     const start = nodes.break("a-0", "lagging", 200).now;

@@ -7,6 +7,7 @@ import { LeaseLostError, NO_LEASE } from "../../../../../components/shared/runti
 import { runAgentCommand } from "../../../../support/agent/runCommand.ts";
 import { changedSet, type PodState, SimulatedNodes } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 import { podTemplate } from "../../../../support/fakes/restarts/simulatedSets.ts";
+import { simulateZonedBrokers } from "../../../../support/fakes/restarts/zonedBrokers.ts";
 
 const ROLLED_BACK =
   "StatefulSet kafka was rolled back to the last finished deployment, and all 3 pods are Ready. The stack file still has the change.";
@@ -92,11 +93,49 @@ describe("the rollback of a failed restart", () => {
     assert.equal(nodes.outdated.length, 3);
   });
 
-  it("does not follow if somebody kills a restarted broker, which then recovers", async () => {
-    const nodes = failing("healthy");
-    const { problems } = await deploy(nodes.after(13, () => nodes.break("kafka-2", "terminated", 20)));
-    assert.deepEqual([problems, revisions(nodes)], [[], ["new"]]);
+  it("blames only the pool whose pod has crashed after it was Ready", async () => {
+    const nodes = failing("healthy", [changedSet("a", 2, 10), changedSet("b", 2, 20)]);
+    await deploy(nodes.after(13, () => nodes.break("a-1", "crashed")));
+    const blamed = ["a", "b"].map((name) => recordOf(nodes, name)?.failedTemplate);
+    assert.deepEqual(
+      [revisions(nodes), blamed],
+      [
+        ["old", "old"],
+        ["a-digest", undefined],
+      ],
+    );
   });
+
+  it("restarts the Ready pods one at a time, although the restart used batches", async () => {
+    const nodes = simulateZonedBrokers(9, 100);
+    nodes.onLeadership = () => nodes.stops.length === 6 && nodes.break("kafka-8", "crashed");
+    await deploy(nodes, { batchSize: 3 });
+    assert.deepEqual(
+      nodes.batches.map(({ length }) => length),
+      [1, 2, 3, 1, 1, 1, 1, 1, 1],
+    );
+    assert.equal(nodes.outdated.length, 9);
+  });
+
+  it("notices a recent crash that happened before the Job's pod started, but not an old crash", async () => {
+    const continueAfter = async (seconds: number): Promise<string[]> => {
+      const nodes = failing("healthy");
+      await nodes.run({ seconds: 2 });
+      await deploy(nodes.advance(seconds).break("kafka-2", "recovered"));
+      return revisions(nodes);
+    };
+    assert.deepEqual([await continueAfter(30), await continueAfter(700)], [["old"], ["new"]]);
+  });
+
+  for (const [event, state] of [
+    ["somebody kills a restarted broker", "terminated"],
+    ["the Kubernetes node of a restarted broker is reset", "node-reset"],
+  ] as const)
+    it(`does not follow if ${event}, and the broker recovers`, async () => {
+      const nodes = failing("healthy");
+      const { problems } = await deploy(nodes.after(13, () => nodes.break("kafka-2", state, 20)));
+      assert.deepEqual([problems, revisions(nodes)], [[], ["new"]]);
+    });
 
   it("does not blame the template if the restart was blocked before it stopped a pod", async () => {
     const nodes = failing("healthy").break("kafka-0", "lagging");
