@@ -1,5 +1,7 @@
 /** Answers the restart loop's requests to Kafka from the state of the simulated pods (see simulatedNodes.ts). */
+
 import { TransientError } from "../../../../kafka/client/retry.ts";
+import { groupBy } from "../../../../kafka/values/lists.ts";
 
 /** The ids of the nodes in each state that Kafka can see. */
 export interface NodeIdsByState {
@@ -39,6 +41,8 @@ export class SimulatedKafka {
   hanging: readonly string[] = [];
   /** Returns how many records a replica that is out of sync lacks. */
   lag: () => number = () => 1_000;
+  /** Without this index, a benchmark of the loop would mainly measure {@link partnersOf}. */
+  #indexed: { topics: object; size: number; byNode: Map<number, { replicas: number[] }[]> } | undefined;
 
   #layout({ all }: NodeIdsByState): [string, readonly (readonly number[])[]][] {
     return this.topics ? [...this.topics] : [["orders", [all]]];
@@ -46,8 +50,14 @@ export class SimulatedKafka {
 
   /** Returns the nodes that share a partition with this one. */
   partnersOf(id: number, ids: NodeIdsByState): Set<number> {
-    const partitions = this.#layout(ids).flatMap(([, replicas]) => replicas);
-    return new Set(partitions.filter((replicas) => replicas.includes(id)).flat());
+    if (this.topics === undefined) return new Set(ids.all);
+    if (this.#indexed?.topics !== this.topics || this.#indexed.size !== this.topics.size) {
+      const pairs = [...this.topics.values()]
+        .flat()
+        .flatMap((replicas) => replicas.map((each) => ({ each, replicas })));
+      this.#indexed = { topics: this.topics, size: this.topics.size, byNode: groupBy(pairs, ({ each }) => each) };
+    }
+    return new Set(this.#indexed.byNode.get(id)?.flatMap(({ replicas }) => replicas));
   }
 
   answer(ids: NodeIdsByState, leader: number, host: string | undefined, request: string, args: unknown[]): unknown {
