@@ -13,6 +13,7 @@ import { BROKER_PODS, LOAD_TOPIC, runUnderLoad, THREE_BROKERS } from "../support
 import { SHORT_LIVED_JVM_OPTIONS } from "../support/settings/jvmOptions.ts";
 
 const JOB = restartJobName("brokers");
+const SIGNAL_EXIT_CODES = [137, 143];
 const RECOVERY_MS = 180_000;
 const ROLLED_BACK = /StatefulSet kafka was rolled back to the last finished deployment, and all 3 pods are Ready/;
 
@@ -47,7 +48,8 @@ describe("a change that crashes the first restarted broker", function () {
       for (const { metadata, status } of await platform.pods.list("kafka")) {
         const { state, lastState } = status?.containerStatuses?.find(({ name }) => name === "kafka") ?? {};
         const { exitCode, finishedAt } = lastState?.terminated ?? state?.terminated ?? {};
-        if (exitCode && finishedAt && !metadata?.deletionTimestamp)
+        // The Job deletes a pod within a moment of a late crash, so a terminating pod counts too.
+        if (exitCode && finishedAt && !SIGNAL_EXIT_CODES.includes(exitCode))
           return { pod: metadata?.name ?? "", at: finishedAt.getTime() };
       }
       return undefined;
