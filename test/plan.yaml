@@ -286,7 +286,7 @@ endurance/clientCertificates:
 endurance/closedWindow:
   class: rotation
   folders: [components/maintenance, components/rollout/job/restart/window.ts, stacks/maintenance]
-  last: {passed: 1, seconds: 284, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 1, seconds: 172, date: 2027-01-04, commit: eb1aa8d9}
 endurance/commandLine:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]
@@ -356,7 +356,7 @@ endurance/ensembleGrowth:
 endurance/failingBroker:
   class: rotation
   folders: [components/rollout/job/restart]
-  last: {passed: 2, seconds: 268, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 2, seconds: 198, date: 2027-01-04, commit: eb1aa8d9}
 endurance/firstStack:
   class: rotation
   folders: [stacks/platform.ts, cli/start, cli/init]
@@ -387,7 +387,7 @@ endurance/hostCommands:
   last: {passed: 8, seconds: 59, date: 2027-01-01, commit: b192295a}
 endurance/hosts:
   class: release
-  last: {passed: 10, seconds: 980, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 10, seconds: 780, date: 2027-01-04, commit: eb1aa8d9}
 endurance/installedPackage:
   class: release
   last: {passed: 2, seconds: 375, date: 2027-01-02, commit: "ee350b3e"}
@@ -410,10 +410,10 @@ endurance/killedDrain:
 endurance/killedRestart:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine]
-  last: {passed: 1, seconds: 249, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 1, seconds: 190, date: 2027-01-04, commit: eb1aa8d9}
 endurance/laggingReplica:
   class: release
-  last: {passed: 1, seconds: 852, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 1, seconds: 819, date: 2027-01-04, commit: eb1aa8d9}
 endurance/languages:
   class: rotation
   folders: [provider, examples]
@@ -501,7 +501,7 @@ endurance/passwords:
 endurance/pendingBroker:
   class: rotation
   folders: [components/rollout/job/restart, components/rollout/job/preflight, components/rollout/job/settle, components/verify, stacks/state/podWork.ts]
-  last: {passed: 1, seconds: 439, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 1, seconds: 288, date: 2027-01-04, commit: eb1aa8d9}
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, stacks/plan, deploy/plan]
@@ -517,7 +517,7 @@ endurance/poolMove:
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
-  last: {passed: 3, seconds: 664, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 3, seconds: 415, date: 2027-01-04, commit: eb1aa8d9}
 endurance/poolZones:
   class: rotation
   folders: [kafka/brokers]
@@ -572,7 +572,7 @@ endurance/renderedLogLevels:
 endurance/renderedRollout:
   class: rotation
   folders: [cli/render]
-  last: {passed: 5, seconds: 335, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 5, seconds: 216, date: 2027-01-04, commit: eb1aa8d9}
 endurance/renderedSecrets:
   class: rotation
   folders: [cli/render, docs/gitops.md]
@@ -584,15 +584,15 @@ endurance/renderedVerboseLogs:
 endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
-  last: {passed: 1, seconds: 219, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 1, seconds: 192, date: 2027-01-04, commit: eb1aa8d9}
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, cli/commands/restart]
-  last: {passed: 2, seconds: 151, date: 2027-01-01, commit: b5c2ffc1}
+  last: {passed: 2, seconds: 115, date: 2027-01-04, commit: eb1aa8d9}
 endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
-  last: {passed: 2, seconds: 179, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 2, seconds: 148, date: 2027-01-04, commit: eb1aa8d9}
 endurance/restoreObjects:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
@@ -604,7 +604,7 @@ endurance/revokedIdentities:
 endurance/rollback:
   class: rotation
   folders: [components/rollout/job/rollback, stacks/state/rollback]
-  last: {passed: 4, seconds: 792, date: 2027-01-04, commit: 6e3c9493}
+  last: {passed: 3, failed: 1, seconds: 831, date: 2027-01-04, commit: eb1aa8d9}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -612,7 +612,7 @@ endurance/runbooks:
 endurance/safeStops:
   class: rotation
   folders: [components/brokers/job, components/rollout]
-  last: {passed: 7, seconds: 542, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 7, seconds: 427, date: 2027-01-04, commit: eb1aa8d9}
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner, kafka/admin]
@@ -643,7 +643,7 @@ endurance/twoPlatforms:
   last: {passed: 4, seconds: 117, date: 2027-01-04, commit: d726ab42}
 endurance/upgrade:
   class: release
-  last: {passed: 10, seconds: 1389, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 10, seconds: 1110, date: 2027-01-04, commit: eb1aa8d9}
 endurance/upgradeToNewest:
   class: release
   last: {passed: 5, seconds: 671, date: 2027-01-04, commit: d726ab42}
@@ -658,7 +658,7 @@ endurance/voterMissing:
 endurance/wayBack:
   class: rotation
   folders: [components/rollout/job/preflight, components/rollout/job/restart]
-  last: {passed: 3, seconds: 435, date: 2027-01-01, commit: b192295a}
+  last: {passed: 3, seconds: 397, date: 2027-01-04, commit: eb1aa8d9}
 endurance/wholePlatform:
   class: rotation
   folders: [components/connect, components/schemaRegistry, components/clients]
