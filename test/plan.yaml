@@ -345,7 +345,7 @@ endurance/dnsCache:
   last: {passed: 4, seconds: 616, date: 2027-01-01, commit: b192295a}
 endurance/emergencyResize:
   class: release
-  last: {passed: 1, seconds: 58, date: 2027-01-04, commit: 6e3c9493}
+  last: {passed: 1, seconds: 55, date: 2027-01-04, commit: 8f8f5119}
 endurance/emptyVoter:
   class: rotation
   folders: [components/brokers/start]
@@ -761,4 +761,4 @@ kind/quickStart:
 endurance/zoneRestarts:
   class: rotation
   folders: [components/rollout/job/restart/batch.ts, components/rollout/job/restart/brokers.ts]
-  last: {passed: 2, seconds: 211, date: 2027-01-04, commit: 6e3c9493}
+  last: {passed: 2, seconds: 184, date: 2027-01-04, commit: f83bfdfc}
