@@ -1,6 +1,6 @@
 /**
  * Stores a large map of settings as several small maps. Pulumi 3.280 copies a map once for each of its keys whenever it
- * reports a resource, so a single map with 5,000 topics adds a minute to every preview.
+ * reports a resource, so the cost of a single map grows with the square of the number of topics.
  *
  * A list would avoid that too, but `pulumi preview --diff` compares lists by position, and one new topic would change
  * every later entry. In a text, Pulumi would redact any path that contains the value of a secret.
