@@ -326,6 +326,11 @@ describe("external clients that fail over by name", function () {
 
   it("R-DR-02 a failback fails no write and loses no record", async () => {
     apps[1]?.restart("producer");
+    // The consumers could not leave their groups on the closed cluster, and the switchover is shorter than their sessions.
+    await pollUntil("the sessions at main have expired", 90, async () => {
+      const groups = await withAdmin(await admin("main"), (client) => client.listGroups());
+      return apps.every(({ name }) => /^empty$/i.test(groups.get(name)?.state ?? ""));
+    });
     await follow("Failback by name");
     await assertNothingIsPaused();
     assert.deepEqual(await lostAt("main", IN_FLIGHT + REPEATED), []);
