@@ -19,12 +19,17 @@ export interface ReleasedProgram {
   remove(): void;
 }
 
-const SDKS = ["@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random"];
+/** Without TypeScript beside it, Pulumi's SDK uses a bundled release that cannot read the first releases' tsconfig.json. */
+const SDKS = ["@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random", "typescript"];
 
 /** Installs the versions of the SDKs that a release specifies, and returns their node_modules. */
 async function installSdks(release: string): Promise<string> {
   const manifest = JSON.parse(readFileSync(join(release, "package.json"), "utf8")) as Record<string, object>;
-  const versions = Object.entries({ ...manifest["dependencies"], ...manifest["peerDependencies"] });
+  const versions = Object.entries({
+    ...manifest["devDependencies"],
+    ...manifest["dependencies"],
+    ...manifest["peerDependencies"],
+  });
   const packages = versions.filter(([name]) => SDKS.includes(name)).map((entry) => entry.join("@"));
   const folder = join(cacheFolder(), "tools", cacheKey("released", "sdks", packages));
   await buildFolderOnce(folder, async (prefix) => {
