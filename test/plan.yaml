@@ -384,7 +384,7 @@ endurance/growth:
 endurance/hostCommands:
   class: rotation
   folders: [local/cluster]
-  last: {passed: 8, seconds: 59, date: 2027-01-01, commit: b192295a}
+  last: {passed: 8, seconds: 51, date: 2027-01-04, commit: 83a82d48}
 endurance/hosts:
   class: release
   last: {passed: 10, seconds: 780, date: 2027-01-04, commit: eb1aa8d9}
@@ -509,11 +509,11 @@ endurance/planContract:
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
-  last: {passed: 5, seconds: 109, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 5, seconds: 88, date: 2027-01-04, commit: 83a82d48}
 endurance/poolMove:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/reassign, kafka/admin]
-  last: {passed: 5, seconds: 433, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 5, seconds: 320, date: 2027-01-04, commit: 83a82d48}
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
@@ -521,7 +521,7 @@ endurance/poolRestarts:
 endurance/poolZones:
   class: rotation
   folders: [kafka/brokers]
-  last: {passed: 4, seconds: 202, date: 2027-01-01, commit: 5647578f}
+  last: {passed: 4, seconds: 183, date: 2027-01-04, commit: 83a82d48}
 endurance/presets:
   class: rotation
   folders: [stacks/presets]
@@ -544,7 +544,7 @@ endurance/recovery:
 endurance/releasedBrokers:
   class: rotation
   folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
-  last: {passed: 2, seconds: 157, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 2, seconds: 111, date: 2027-01-04, commit: 83a82d48}
 endurance/releasedCommands:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands]
@@ -552,7 +552,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 10, seconds: 1030, date: 2027-01-04, commit: a5e419c6}
+  last: {passed: 10, seconds: 372, date: 2027-01-04, commit: cf6f6f30}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
@@ -604,7 +604,7 @@ endurance/revokedIdentities:
 endurance/rollback:
   class: rotation
   folders: [components/rollout/job/rollback, stacks/state/rollback]
-  last: {passed: 3, failed: 1, seconds: 831, date: 2027-01-04, commit: eb1aa8d9}
+  last: {passed: 4, seconds: 632, date: 2027-01-04, commit: 83a82d48}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -633,7 +633,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 4, seconds: 1640, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 1, failed: 1, seconds: 248, date: 2027-01-04, commit: 83a82d48}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
@@ -646,7 +646,7 @@ endurance/upgrade:
   last: {passed: 10, seconds: 1110, date: 2027-01-04, commit: eb1aa8d9}
 endurance/upgradeToNewest:
   class: release
-  last: {passed: 5, seconds: 671, date: 2027-01-04, commit: d726ab42}
+  last: {passed: 5, seconds: 533, date: 2027-01-04, commit: 83a82d48}
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
