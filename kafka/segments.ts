@@ -39,9 +39,11 @@ interface BrokerDefaults {
 export const effectiveSegmentMs = (topic: Config, brokers: BrokerDefaults): number =>
   Number(topic["segment.ms"] ?? configuredLogRoll(brokers.config)?.time ?? segmentMsForRetention(brokers.retention));
 
-/** Returns the size limit of a topic's segments. Kafka's default is 1 GiB. */
+export const DEFAULT_SEGMENT_BYTES = 2 ** 30;
+
+/** Returns the size limit of a topic's segments. */
 export const effectiveSegmentBytes = (topic: Config, brokers: BrokerDefaults): number =>
-  Number(topic["segment.bytes"] ?? brokers.config["log.segment.bytes"] ?? 2 ** 30);
+  Number(topic["segment.bytes"] ?? brokers.config["log.segment.bytes"] ?? DEFAULT_SEGMENT_BYTES);
 
 /**
  * Returns the `segment.ms` config for a topic that does not set it. The result is empty if `kafka.config` sets the roll

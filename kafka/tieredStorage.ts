@@ -48,6 +48,8 @@ interface TieredTopicInput {
   /** The segment time and size that the topic would have without tiered storage. */
   readonly segmentTime: number;
   readonly segmentBytes: number;
+  /** The size of the largest record, which must fit into a segment. Defaults to a size that does. */
+  readonly recordBytes?: number;
 }
 
 /**
@@ -73,6 +75,6 @@ export function tieredTopicConfig(tiered: true | "stopped", topic: TieredTopicIn
     ...(localBytes < 0 ? {} : { "local.retention.bytes": String(localBytes) }),
     // Only closed segments are uploaded, so with Kafka's default a quiet partition would upload nothing for a week.
     "segment.ms": String(Math.min(topic.segmentTime, DAY, Math.max(10 * MINUTE, Math.floor(local / 2)))),
-    "segment.bytes": String(Math.min(topic.segmentBytes, TIERED_SEGMENT_BYTES)),
+    "segment.bytes": String(Math.min(topic.segmentBytes, Math.max(TIERED_SEGMENT_BYTES, topic.recordBytes || 0))),
   };
 }

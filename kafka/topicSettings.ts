@@ -1,6 +1,7 @@
 /**
  * Resolves a topic's settings by filling in all inherited values. It handles topics from the stack file and from teams.
  */
+import { MAX_MESSAGE_BYTES_KEYS } from "./recordSizes.ts";
 import { defaultTopicSegmentConfig, effectiveSegmentBytes, effectiveSegmentMs } from "./segments.ts";
 import { tieredTopicConfig } from "./tieredStorage.ts";
 import { parseQuantityBytes } from "./values/units.ts";
@@ -80,7 +81,13 @@ export function resolveTopicSettings(name: string, topic: TopicInput, kafka: Top
     retentionBytes: Number(toKafkaRetentionBytes(topic.retentionBytes ?? kafka.retentionBytes ?? "unlimited")),
     localRetentionBytes: Number(toKafkaRetentionBytes(topic.localRetentionBytes ?? "unlimited")),
   };
-  const segments = { segmentTime: effectiveSegmentMs(segment, kafka), segmentBytes: effectiveSegmentBytes({}, kafka) };
+  const segments = {
+    segmentTime: effectiveSegmentMs(segment, kafka),
+    segmentBytes: effectiveSegmentBytes({}, kafka),
+    recordBytes: Number(
+      topic.config?.[MAX_MESSAGE_BYTES_KEYS.topic] ?? kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers] ?? 0,
+    ),
+  };
   return {
     name,
     partitions: topic.partitions ?? kafka.defaultPartitions,

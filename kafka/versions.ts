@@ -60,6 +60,8 @@ interface VersionLineEntry {
    * deprecation warning among the records (KIP-1147).
    */
   readonly consoleCommandConfig: boolean;
+  /** Set if Connect's workers can limit the client properties that a connector overrides to a list (KIP-1188). */
+  readonly connectorOverrideAllowlist?: true;
 }
 
 const FROM_4_0 = {
@@ -123,6 +125,7 @@ const VERSION_TABLE = {
     shareGroups: true,
     controllerTopicDefaults: false,
     consoleCommandConfig: true,
+    connectorOverrideAllowlist: true,
   },
   "4.3": {
     ...FROM_4_0,
@@ -134,6 +137,7 @@ const VERSION_TABLE = {
     shareGroups: true,
     controllerTopicDefaults: true,
     consoleCommandConfig: true,
+    connectorOverrideAllowlist: true,
   },
   "4.4": {
     ...FROM_4_0,
@@ -147,6 +151,7 @@ const VERSION_TABLE = {
     shareGroups: true,
     controllerTopicDefaults: true,
     consoleCommandConfig: true,
+    connectorOverrideAllowlist: true,
   },
 } as const satisfies Readonly<Record<string, VersionLineEntry>>;
 

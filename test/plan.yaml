@@ -303,6 +303,9 @@ endurance/connectToS3:
   class: rotation
   folders: [components/connect]
   last: {passed: 1, seconds: 138, date: 2027-01-02, commit: "ee350b3e"}
+endurance/connectorOffsets:
+  class: rotation
+  folders: [components/connect, cli/commands/connectors, deploy/cluster/connectors]
 endurance/connectorRestarts:
   class: rotation
   folders: [components/connect/job]
@@ -625,6 +628,9 @@ endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
   last: {passed: 8, seconds: 183, date: 2027-01-01, commit: "4e70aa57"}
+endurance/schemaVersions:
+  class: rotation
+  folders: [components/schemaRegistry]
 endurance/secrets:
   class: release
   last: {passed: 3, seconds: 756, date: 2027-01-02, commit: "3113dc30"}

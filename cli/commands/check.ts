@@ -1,5 +1,6 @@
 /** Implements `check` and `explain`, which validate the settings or show where each value comes from. */
 
+import { formatWindowLength, formatWindowTime, nextWindowStart } from "../../components/maintenance/windows.ts";
 import type { Settings } from "../../components/settings.ts";
 import { formatSettingPath, parseSettingPath } from "../../components/shared/settings/path.ts";
 import { omitSimilarProblems } from "../../components/shared/settings/similarProblems.ts";
@@ -39,7 +40,14 @@ export function runCheck(input: ConfigInput): void {
   if (loaded === undefined) return;
   const { settings, warnings } = loaded;
   const requests = [...formatAssumptions(loaded), ...formatResourceRequests(settings)];
-  const lines = [...formatReport(warnings), "", ...formatImages(settings), "", ...requests];
+  const lines = [
+    ...formatReport(warnings),
+    "",
+    ...formatImages(settings),
+    "",
+    ...formatWindows(settings, new Date()),
+    ...requests,
+  ];
   printResult(warnings, lines.join("\n"), input);
 }
 
@@ -75,6 +83,15 @@ function formatImages(settings: Settings): string[] {
     ["IMAGE", "PODS"],
     ...stackImages(settings).map(({ image, apps }) => [image, apps.join(", ")]),
   ]);
+}
+
+export function formatWindows({ maintenance }: Pick<Settings, "maintenance">, now: Date): string[] {
+  const rows = maintenance.windows.map((window) => {
+    const next = nextWindowStart({ ...maintenance, windows: [window] }, now);
+    const opening = next === undefined ? "always open" : formatWindowTime(maintenance, next);
+    return [`${window.days.join(", ")} ${window.from} to ${window.to}`, formatWindowLength(window), opening];
+  });
+  return rows.length === 0 ? [] : [...alignTableRows([["MAINTENANCE WINDOW", "LENGTH", "NEXT OPENING"], ...rows]), ""];
 }
 
 /** `podDefaults` affects the requests only if anti-affinity is required, so other stacks need no note. */

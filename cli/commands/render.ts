@@ -56,6 +56,8 @@ function listNotes(settings: Settings, clusterId: string | undefined, needsClust
         "so that you can change the number of controllers and replace a lost volume.",
     settings.repair.enabled === true &&
       "repair.enabled has no effect on manifests. To restore deleted and edited objects, use Flux or Argo CD's selfHeal.",
+    settings.maintenance.windows.length > 0 &&
+      "Applying changed manifests restarts pods at any time, whatever maintenance.windows says. Apply them only while a window is open.",
     choices.length > 0 &&
       `The pods are rendered as for a running cluster, so that none restarts. For a new cluster, set ${choices.join(", ")}.`,
   ].filter((note) => note !== false);

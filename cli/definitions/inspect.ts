@@ -2,6 +2,7 @@
 import { Argument, Option } from "commander";
 import type { CommandDefinition, CommandSection } from "../parser/definition.ts";
 import { CLUSTER_OPTIONS, countOption, JSON_OPTION, parseSecondsOption } from "../parser/options.ts";
+import { CONNECTORS } from "./connectors.ts";
 import { CONSUMER_GROUPS } from "./consumerGroups.ts";
 
 const status: CommandDefinition = {
@@ -79,5 +80,6 @@ export const INSPECT: CommandSection = {
       commands: [topicDescribe],
     },
     CONSUMER_GROUPS,
+    CONNECTORS,
   ],
 };

@@ -168,6 +168,7 @@ export class FieldReader {
   /** Like {@link properties}, but for values that may contain placeholders. */
   rawProperties(key: string): Record<string, string> {
     const child = this.at(key);
+    if (child.keys.length === 0) child.markAsRead();
     return Object.fromEntries(child.keys.map((name) => [name, child.rawTexts(name).join(",")]));
   }
 

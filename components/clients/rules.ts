@@ -7,6 +7,7 @@ import {
   versionsSupportingKey,
 } from "../../kafka/catalogue/catalogue.ts";
 import { validateClientConfigValue } from "../../kafka/catalogue/validateValue.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { exposesSecret, isConfigProviderReference, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
 import { editDistance } from "../../kafka/values/suggestions.ts";
 import { ALWAYS_WARNING, type SettingsRule } from "../rule.ts";
@@ -72,8 +73,11 @@ const MAX_TYPO_DISTANCE = 2;
 /** Valid librdkafka keys that differ from Java client keys by one letter. */
 const LIBRDKAFKA_KEYS = ["sasl.mechanisms", "ssl.providers"];
 
+/** Matches the configs that brokers keep for each group. They come from `GroupConfig`. */
+const GROUP_CONFIG_KEY = /^(?:share\.|streams\.|consumer\.(?:session\.timeout|heartbeat\.interval)\.ms$)/;
+
 /** Suggests the right section or spelling for a key that this client does not know, if possible. */
-function suggestFix(client: JavaClientKind, key: string): string | undefined {
+function suggestFix(client: JavaClientKind, key: string, value: string): string | undefined {
   const [other] = clientsSupportingKey(key);
   if (other !== undefined) return `move it to clients.${other}, because it is a ${other} property`;
   if (versionsSupportingKey("broker", key).length > 0)
@@ -81,7 +85,11 @@ function suggestFix(client: JavaClientKind, key: string): string | undefined {
   if (versionsSupportingKey("topic", key).length > 0)
     return "move it to the config of topics in topics.items, because it is a topic config";
   const meant = knownClientConfigKeys(client).find((known) => editDistance(key, known) <= MAX_TYPO_DISTANCE);
-  return meant === undefined ? undefined : `did you mean ${meant}?`;
+  if (meant !== undefined) return `did you mean ${meant}?`;
+  const tool = `kafka-configs.sh --alter --entity-type groups --entity-name <group> --add-config ${key}=${value}`;
+  return GROUP_CONFIG_KEY.test(key)
+    ? `remove it, because it is a group config, which clients ignore; set it for each group with \`${commandLine(`exec <stack> -- ${tool}`)}\``
+    : undefined;
 }
 
 export const CLIENT_RULES: readonly SettingsRule[] = [
@@ -90,12 +98,12 @@ export const CLIENT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The client properties that the stack recommends should be spelt correctly, because Java clients ignore unknown properties. Properties of other clients and of interceptors are allowed.",
+      "The client properties that the stack recommends should be spelt correctly and belong to that client, because Java clients ignore unknown properties. Properties of other clients and of interceptors are allowed.",
     check: (settings) => {
       return recommendedProperties(settings)
         .filter(({ client, key }) => !clientsSupportingKey(key).includes(client) && !LIBRDKAFKA_KEYS.includes(key))
-        .flatMap(({ client, path, key }) => {
-          const remedy = suggestFix(client, key);
+        .flatMap(({ client, path, key, value }) => {
+          const remedy = suggestFix(client, key, value);
           return remedy === undefined
             ? []
             : [{ path, found: formatRedacted(key), expected: `a known ${client} property`, remedy }];

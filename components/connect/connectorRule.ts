@@ -9,6 +9,10 @@ import type { ConnectSettingsView } from "./settingsView.ts";
 export const connectorSettingPath = (connector: string, key: string): string =>
   `connect.connectors.${/^[\w-]+$/.test(connector) ? connector : `["${connector}"]`}.${key}`.replace(".[", "[");
 
+/** Returns the path of a key in a connector's config. */
+export const connectorKeyPath = (connector: string, key: string): string =>
+  connectorSettingPath(connector, `config["${key}"]`);
+
 /** Returns a finding for a name that is not among the known names, and suggests the closest match. */
 export function unknownReferenceFinding(
   path: string,

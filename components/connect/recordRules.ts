@@ -17,7 +17,8 @@ import {
   resolveConverter,
   STRING_CONVERTER,
 } from "./config/converters.ts";
-import { isDebeziumSource, schemaHistoryTopic } from "./config/debezium.ts";
+import { schemaHistoryTopic } from "./config/debezium.ts";
+import { isDebeziumSource, TOPICS_REGEX_KEY } from "./config/role.ts";
 import { connectorSettingPath, defineConnectorRule } from "./connectorRule.ts";
 import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
@@ -102,8 +103,8 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
       summary:
         "A connector should list the topics that it reads or writes, so that it gets the right ACLs and the topics are created first.",
     },
-    (name, { class: className, topics = [], writes = [] }) =>
-      topics.length > 0 || writes.length > 0
+    (name, { class: className, topics = [], writes = [], prefixes = [], config = {} }) =>
+      topics.length + writes.length + prefixes.length > 0 || TOPICS_REGEX_KEY in config
         ? []
         : [
             {

@@ -1,22 +1,19 @@
-/** Rules for the plugins, topics and Secrets that connectors refer to, and for their other keys. */
+/** Rules for the plugins and topics that connectors refer to, and the list of all rules for their configs. */
 
 import { groupBy } from "../../kafka/values/lists.ts";
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
-import { exposesSecret, mayBeSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { memoize } from "../shared/memoize.ts";
 import { ALWAYS_WARNING } from "../shared/rule.ts";
+import { CONNECTOR_ACCESS_RULES } from "./accessRules.ts";
 import { AUTO_RESTART_RULE } from "./autoRestartRule.ts";
-import {
-  connectorTopicReferences,
-  findUnresolvableProviderRefs,
-  RESERVED_CONNECTOR_KEYS,
-  referencedSecretNames,
-} from "./config/declared.ts";
+import { CLIENT_OVERRIDE_RULE } from "./clientOverrideRule.ts";
+import { connectorTopicReferences, RESERVED_CONNECTOR_KEYS } from "./config/declared.ts";
 import { hasPluginSource } from "./config/plugins.ts";
-import { reservedWorkerKeyReason } from "./config/workerSettings.ts";
 import { connectorSettingPath, defineConnectorRule, unknownReferenceFinding } from "./connectorRule.ts";
+import { IGNORED_KEY_RULE } from "./ignoredKeyRule.ts";
 import { PLUGIN_RELEASE_RULE } from "./pluginReleaseRule.ts";
+import { CONNECTOR_SECRET_RULES } from "./secretRules.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
 
 const indexPresentTopics = memoize(({ items }: ConnectSettingsView["topics"]) =>
@@ -92,67 +89,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
             ),
           ],
   ),
-  defineConnectorRule(
-    "error",
-    {
-      id: "connector-secret-unknown",
-      summary: "Every Secret that a connector's config refers to must be listed in the connector's `secrets`.",
-    },
-    (name, { config = {}, secrets = {} }) =>
-      Object.entries(config).flatMap(([key, value]) =>
-        referencedSecretNames(value)
-          .filter((secret) => !Object.hasOwn(secrets, secret))
-          .map((secret) =>
-            unknownReferenceFinding(
-              connectorSettingPath(name, `config["${key}"]`),
-              secret,
-              indexKeys(secrets),
-              "one of the connector's secrets",
-              `set ${connectorSettingPath(name, `secrets.${secret}`)}=<Secret>`,
-            ),
-          ),
-      ),
-  ),
-  defineConnectorRule(
-    "error",
-    {
-      id: "connector-provider-unknown",
-      summary:
-        "A connector's config must only refer to its own `secrets`, because references to other config providers are not resolved.",
-    },
-    (name, { config = {}, secrets = {} }) =>
-      Object.entries(config).flatMap(([key, value]) =>
-        findUnresolvableProviderRefs(value).map(({ reference, path, key: secretKey }) => {
-          const secret = path.split("/").at(-1) ?? "";
-          const [known] = Object.entries(secrets).find(([, object]) => object === secret) ?? [];
-          const write = `write \${${known ?? "login"}:${secretKey || "<key>"}} here`;
-          return {
-            path: connectorSettingPath(name, `config["${key}"]`),
-            found: reference,
-            expected: "a reference to a key of one of the connector's secrets",
-            remedy:
-              known === undefined ? `set ${connectorSettingPath(name, "secrets.login")}=<Secret>, and ${write}` : write,
-          };
-        }),
-      ),
-  ),
-  defineConnectorRule(
-    "error",
-    {
-      id: "connector-secret-plain",
-      summary:
-        "A connector's passwords must be references to Secrets, because Connect stores the config in a topic and returns it over REST.",
-    },
-    (name, { config = {} }) =>
-      Object.entries(config)
-        .filter(([key, value]) => referencedSecretNames(value).length === 0 && exposesSecret(key, value))
-        .map(([key]) => ({
-          path: connectorSettingPath(name, `config["${key}"]`),
-          found: REDACTED_PLACEHOLDER,
-          expected: "a reference to a key of a Secret",
-          remedy: `set ${connectorSettingPath(name, "secrets.login")}=<Secret>, and write \${login:<key>} here`,
-        })),
-  ),
+  ...CONNECTOR_SECRET_RULES,
   defineConnectorRule(
     "error",
     {
@@ -174,33 +111,9 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
           : [],
       ),
   ),
-  defineConnectorRule(
-    "error",
-    {
-      id: "connector-client-override",
-      summary:
-        "A connector must not override client properties, because connectors share the workers' clients and Connect rejects such overrides.",
-    },
-    (name, { config = {} }, { connect }) =>
-      (connect.config["connector.client.config.override.policy"] ?? "None") !== "None"
-        ? []
-        : Object.entries(config).flatMap(([key, value]) => {
-            const [, client, property] = /^(producer|consumer|admin)\.override\.(.+)$/.exec(key) ?? [];
-            if (client === undefined || property === undefined) return [];
-            const why = reservedWorkerKeyReason(`${client}.${property}`);
-            return [
-              {
-                path: connectorSettingPath(name, `config["${key}"]`),
-                found: key,
-                expected: "only the connector's own properties",
-                remedy:
-                  why === undefined
-                    ? `remove it, and configure it for all connectors: connect.config: { ${client}.${property}: ${mayBeSecret(key, value) ? "<value>" : JSON.stringify(value)} }`
-                    : `remove it, because ${why}`,
-              },
-            ];
-          }),
-  ),
+  IGNORED_KEY_RULE,
+  CLIENT_OVERRIDE_RULE,
+  ...CONNECTOR_ACCESS_RULES,
   AUTO_RESTART_RULE,
   PLUGIN_RELEASE_RULE,
 ];

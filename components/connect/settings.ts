@@ -1,6 +1,7 @@
 /** The `connect` settings: the workers, their plugins and the connectors that they run. */
 
 import * as z from "zod";
+import { aclSchema, prefixListSchema } from "../shared/settings/access.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import {
   countSchema,
@@ -68,6 +69,17 @@ const connector = z.strictObject({
   }),
   topics: z.array(z.string()).optional().meta({ description: "Topics that a sink connector reads" }),
   writes: z.array(z.string()).optional().meta({ description: "Topics that a source connector writes to" }),
+  prefixes: prefixListSchema(
+    "A sink also reads, and a source may also write to, all topics whose names start with one of these prefixes",
+  ),
+  // All connectors have one Kafka user, so an ACL that denies something would affect the others.
+  acls: z
+    .array(aclSchema.omit({ permission: true, host: true }))
+    .optional()
+    .meta({
+      description:
+        "Additional Kafka ACLs for the workers' user, for topics, groups or transactions that the plugin uses itself",
+    }),
   config: propertyMapSchema.optional().meta({
     description:
       "Kafka Connect properties of the connector. To insert a value from an entry in `secrets`, write `${<entry>:<key>}`, for example `${database:password}`",
@@ -78,7 +90,7 @@ const connector = z.strictObject({
   }),
   state: z.enum(CONNECTOR_STATES).optional().meta({
     description:
-      "State of the connector. `absent` deletes the connector but keeps its offsets, so a new connector with the same name resumes from them. Default: `running`",
+      "State of the connector. `stopped` ends its tasks, so that its offsets can be reset. `absent` deletes the connector but keeps its offsets, so a new connector with the same name resumes from them. Default: `running`",
   }),
   autoRestart: z.boolean().optional().meta({
     description:

@@ -3,6 +3,7 @@
  * for a file sink is when it closes a file. Some lag in records is therefore normal, and only lag in time shows that a
  * sink is stuck.
  */
+import { isSink, sinkGroup } from "./config/role.ts";
 import type { ConnectSettings, DeclaredConnector } from "./settings.ts";
 
 export interface SinkSettingsView {
@@ -29,7 +30,7 @@ interface Sink {
 
 const declaredSinks = ({ connect }: SinkSettingsView): Sink[] =>
   Object.entries(connect.enabled ? connect.connectors : {}).flatMap(([name, connector]) =>
-    (connector.topics ?? []).length > 0 ? [{ group: `connect-${name}`, connector }] : [],
+    isSink(connector) ? [{ group: sinkGroup(name, connector.config), connector }] : [],
   );
 
 const groupPattern = (sinks: readonly Sink[]): string =>

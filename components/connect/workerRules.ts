@@ -16,6 +16,7 @@ const WORKER_GROUP_KEYS = ["group.id", "heartbeat.interval.ms", "session.timeout
 
 /** Returns the key that the connectors' clients expect in place of the given key, or undefined if the key is fine. */
 function suggestClientKey(key: string): string | undefined {
+  if (/^(?:producer|consumer|admin)\.override\./.test(key)) return key.replace(".override.", ".");
   const [, client, property = ""] = /^(producer|consumer)\.(.+)$/.exec(key) ?? [];
   const [only, ...others] = clientsSupportingKey(client === undefined ? key : property);
   if (client === undefined)
@@ -90,9 +91,10 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
     },
     (key) => {
       const suggestion = suggestClientKey(key);
-      return suggestion === undefined
-        ? undefined
-        : { found: key, expected: "a key that the workers or their clients know", remedy: `write ${suggestion}` };
+      if (suggestion === undefined) return undefined;
+      const why = reservedWorkerKeyReason(suggestion);
+      const remedy = why === undefined ? `write ${suggestion}` : `remove it, because ${why}`;
+      return { found: key, expected: "a key that the workers or their clients know", remedy };
     },
   ),
 ];

@@ -101,3 +101,10 @@ export function formatWindowTime({ timeZone }: Maintenance, time: Date): string 
   const wall = createWallClock(timeZone)(time.getTime());
   return `${WEEKDAYS[wall.getUTCDay()]} ${wall.toISOString().slice(0, 16).replace("T", " ")} (${timeZone})`;
 }
+
+/** Formats the length of a window, such as `2h` or `1h 30m`. */
+export function formatWindowLength(window: MaintenanceWindow): string {
+  const minutes = windowMinutes(window);
+  const parts = [`${Math.floor(minutes / 60)}h`, `${minutes % 60}m`];
+  return parts.filter((part) => !part.startsWith("0")).join(" ");
+}

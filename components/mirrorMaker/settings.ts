@@ -49,7 +49,7 @@ const cluster = z.strictObject({
   replicationFactor: countSchema.optional().meta({
     description: "Replication factor of the topics that MirrorMaker creates in the other cluster. Default: 3",
   }),
-  state: z.enum(CONNECTOR_STATES).optional().meta({
+  state: z.enum(CONNECTOR_STATES).exclude(["stopped"]).optional().meta({
     description:
       "State of the connectors for the other cluster. `absent` deletes the connectors, but keeps the topics that were already copied. Default: `running`",
   }),

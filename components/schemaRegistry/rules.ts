@@ -117,13 +117,17 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
     summary:
       "Apicurio Registry must be able to check a JSON Schema for compatibility. Otherwise it accepts the first version, and rejects every later version.",
     check: ({ schemaRegistry: { enabled, schemas, distribution, compatibility } }) =>
-      enabled && distribution === "apicurio" && compatibility !== "NONE"
-        ? findSchemasThatApicurioCannotCompare(parseDeclaredSchemas(schemas)).map(([subject, problem]) => ({
-            path: schemaKeyPath(subject),
-            found: describeSchema(schemas, subject, problem),
-            expected: `a schema that Apicurio Registry can compare with its next version, but ${problem.why}`,
-            remedy: problem.remedy,
-          }))
+      enabled && distribution === "apicurio"
+        ? findSchemasThatApicurioCannotCompare(parseDeclaredSchemas(schemas))
+            .filter(
+              ([subject]) => (toSchemaDeclaration(schemas[subject] ?? "").compatibility ?? compatibility) !== "NONE",
+            )
+            .map(([subject, problem]) => ({
+              path: schemaKeyPath(subject),
+              found: describeSchema(schemas, subject, problem),
+              expected: `a schema that Apicurio Registry can compare with its next version, but ${problem.why}`,
+              remedy: `${problem.remedy}; or give this subject compatibility: NONE, so that its versions are not compared`,
+            }))
         : [],
   },
   {

@@ -29,16 +29,16 @@ export const schemaRegistrySettings = defineSettingsSection({
       .optional()
       .meta({ description: "Number of registry pods. Default: 2, or 1 if there is only one broker" }),
     resources: resourcesSchema.meta({ description: "CPU and memory of each registry pod" }),
-    compatibility: z
-      .enum(COMPATIBILITY_LEVELS)
-      .meta({ description: "Compatibility level that a new version of a schema must meet" }),
+    compatibility: z.enum(COMPATIBILITY_LEVELS).meta({
+      description: "Compatibility level that a new version of a schema must meet, unless its subject has its own level",
+    }),
     applicationsRegister: z.boolean().meta({
       description:
         "Whether applications may register schemas themselves. If false, only the schemas in the stack file are registered",
     }),
     schemas: z.record(z.string().min(1), schemaInputSchema).meta({
       description:
-        "Avro, Protobuf and JSON schemas to register, keyed by subject, for example `user.events-value`. Each value is a schema, the path of its file relative to `Pulumi.yaml`, or a mapping with `schema`, `format` and `references`",
+        "Avro, Protobuf and JSON schemas to register, keyed by subject, for example `user.events-value`. Each value is a schema, the path of its file relative to `Pulumi.yaml`, or a mapping with `schema`, `format`, `references` and `compatibility`",
     }),
     aliases: z
       .array(

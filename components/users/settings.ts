@@ -1,9 +1,9 @@
 /** The settings schema for users, their credentials and their permissions. */
 
 import * as z from "zod";
-import { ACL_OPERATIONS, ACL_PATTERN_TYPES, ACL_PERMISSIONS, ACL_RESOURCE_TYPES } from "../../kafka/access/acl.ts";
 import { USER_ROLES } from "../../kafka/access/roles.ts";
 import { USER_STATES } from "../../kafka/access/userFile.ts";
+import { aclSchema, prefixListSchema } from "../shared/settings/access.ts";
 import { defineSettingsSection } from "../shared/settings/section.ts";
 import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import { byteRateSchema, countSchema, existingSecretNameSchema } from "../shared/settings/values.ts";
@@ -11,12 +11,6 @@ import { certificateSubjectsSchema, userCertificateSchema } from "./certificateS
 import { serviceAccountsSchema, tokenSubjectsSchema } from "./tokenSettings.ts";
 
 const nameList = (description: string) => z.array(z.string().min(1)).optional().meta({ description });
-/** A prefix must not contain `*`, because Kafka would treat it as a literal character instead of a wildcard. */
-const prefixList = (description: string) =>
-  z
-    .array(z.string().regex(/^[^*]+$/, { error: 'expected a prefix without "*"' }))
-    .optional()
-    .meta({ description });
 
 const role = z.strictObject({
   role: z.enum(USER_ROLES).meta({
@@ -26,44 +20,22 @@ const role = z.strictObject({
   topics: nameList(
     "Names of the topics to which the role applies. For a `streamProcessor`, these are the topics that it reads",
   ),
-  prefixes: prefixList("The role also applies to all topics whose names start with one of these prefixes"),
+  prefixes: prefixListSchema("The role also applies to all topics whose names start with one of these prefixes"),
   outputs: nameList("Topics that a `streamProcessor` writes to"),
   groups: nameList(
     "Groups that a `consumer`, `queueConsumer` or `admin` may use. Default: for a `consumer` or `queueConsumer`, the group with the user's name",
   ),
-  groupPrefixes: prefixList(
+  groupPrefixes: prefixListSchema(
     "A `consumer`, `queueConsumer` or `admin` may also use all groups whose names start with one of these prefixes",
   ),
   transactionalIds: nameList("Transactional ids that a `producer` may use"),
-  transactionalIdPrefixes: prefixList(
+  transactionalIdPrefixes: prefixListSchema(
     "A `producer` may also use all transactional ids that start with one of these prefixes",
   ),
   applicationId: z
     .string()
     .optional()
     .meta({ description: "The `application.id` of a `streamProcessor`. Default: the user's name" }),
-});
-
-const acl = z.strictObject({
-  permission: z
-    .enum(ACL_PERMISSIONS)
-    .optional()
-    .meta({ description: "Whether the ACL allows or denies the operations. Default: `allow`" }),
-  operations: z.array(z.enum(ACL_OPERATIONS)).min(1).meta({ description: "Operations to which the ACL applies" }),
-  resource: z.enum(ACL_RESOURCE_TYPES).meta({ description: "Type of the resource to which the ACL applies" }),
-  name: z
-    .string()
-    .min(1)
-    .optional()
-    .meta({ description: "Name of the resource. Omit it if the resource is the cluster" }),
-  pattern: z
-    .enum(ACL_PATTERN_TYPES)
-    .optional()
-    .meta({ description: "Whether `name` is the exact name of the resource or a prefix. Default: `literal`" }),
-  host: z
-    .string()
-    .optional()
-    .meta({ description: "IP address of the client to which the ACL applies. Default: any address" }),
 });
 
 const limits = {
@@ -87,7 +59,10 @@ const user = z.strictObject({
     .array(role)
     .optional()
     .meta({ description: "Roles of the user. The platform creates the ACLs that each role needs" }),
-  acls: z.array(acl).optional().meta({ description: "Additional Kafka ACLs, for permissions that no role provides" }),
+  acls: z
+    .array(aclSchema)
+    .optional()
+    .meta({ description: "Additional Kafka ACLs, for permissions that no role provides" }),
   quotas: z
     .strictObject({
       ...limits,

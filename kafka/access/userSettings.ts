@@ -24,7 +24,7 @@ interface QuotaInput {
   readonly mutationRate: number;
 }
 
-interface AclInput
+export interface AclInput
   extends AllOptional<{ permission: AclPermission; name: string; pattern: AclPatternType; host: string }> {
   readonly operations: readonly AclOperation[];
   readonly resource: AclResourceType;
@@ -148,7 +148,7 @@ function resolveGrant(user: string, role: NonNullable<UserInput["roles"]>[number
   };
 }
 
-function expandAclInput(acl: AclInput): Acl[] {
+export function expandAclInput(acl: AclInput): Acl[] {
   const { permission = "allow", resource, name = ACL_CLUSTER_RESOURCE_NAME, pattern = "literal", host = "*" } = acl;
   return acl.operations.map((operation) => ({
     permission,

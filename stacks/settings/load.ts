@@ -101,6 +101,8 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
     // A refused topic has already been reported, so don't also report references to it as unknown.
     (/unknown/.test(rule) && refused.has(found.replace(/^"|"$/g, ""))) ||
     (RULES_THAT_NEED_ALL_POOLS.has(rule) && lacksPool) ||
+    // The windows may be missing only because the schema rejected them.
+    (rule === "setting-without-effect" && path === "maintenance.timeZone" && parentsOfErrors.has("maintenance")) ||
     // A certificate may lack its source only because the schema rejected that source.
     (rule === "listener-certificate-source" && parentsOfErrors.has(path));
   const ruleProblems = checkSettingsRules(settings, context, (error) => failures.push(error)).filter(

@@ -1,4 +1,5 @@
 /** Connectors, and the workers that run them. */
+import { OLDER_ICEBERG_SINK } from "../../components/connect/config/iceberg.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import type { CasesByRule, ComponentCases } from "../support/settings/ruleCases.ts";
 
@@ -49,6 +50,24 @@ const fromJson = (config: Connector["config"], className = toTable({}).class): S
     { connect: { connectors: { copy: { ...toTable(config), class: className } } } },
   );
 const history = (topic: object): SettingsInput => source(HISTORY, { topics: { items: { "shop.history": topic } } });
+
+const SCRAM = { mode: "scram" } as const;
+/** A source in a stack with ACLs and further topics. */
+const secured = (change: Connector, ...topics: string[]): SettingsInput =>
+  source(change, { security: SCRAM, topics: { items: Object.fromEntries(topics.map((topic) => [topic, {}])) } });
+const ANY_OVERRIDE = { config: { "connector.client.config.override.policy": "All" } };
+const TWO_TABLES = { "table.include.list": "public.orders, public.refunds" };
+const OUTBOX = {
+  "table.include.list": "public.orders",
+  transforms: "events",
+  "transforms.events.type": "io.debezium.transforms.outbox.EventRouter",
+};
+const HISTORY_SERVERS = "schema.history.internal.kafka.bootstrap.servers";
+const MASK = "org.apache.kafka.connect.transforms.MaskField$Value";
+const FILTER = { transforms: "drop", "transforms.drop.type": "org.apache.kafka.connect.transforms.Filter" };
+const FILTER_IF_P = { ...FILTER, "transforms.drop.predicate": "p" };
+const toFileOfEvents: Connector = { class: "org.example.Sink", topics: ["user.events"] };
+const inGroup = (group: string): Connector => ({ ...toFileOfEvents, config: { "consumer.override.group.id": group } });
 
 const debezium = (release: string, version: string): SettingsInput => {
   const url = `https://example.com/debezium-connector-postgres-${release}.Final-plugin.tar.gz`;
@@ -233,13 +252,31 @@ const RULES: CasesByRule = {
       at: 'connect.connectors.copy.config["database.password"]',
       says: "not shown",
     },
+    ...(
+      [
+        [
+          "connection.url",
+          "jdbc:x://db/a?user=${db:user}&password=opensesame",
+          "jdbc:x://db/a?password=${db:password}&ssl=true",
+        ],
+        ["basic.auth.user.info", "${db:user}:opensesame", "shop:${db:password}"],
+        ["basic.auth.user.info", "${db:user}:opensesame", "${db:user}:${db:password}"],
+        ["http.token", "opensesame${db:suffix}", "Token ${db:token}"],
+      ] as const
+    ).map(([key, bad, good]) => ({
+      what: `a password beside a reference in ${key}, but not ${good}`,
+      bad: sink({ config: { [key]: bad }, secrets: { db: "shop-db" } }),
+      good: sink({ config: { [key]: good }, secrets: { db: "shop-db" } }),
+      at: `connect.connectors.copy.config["${key}"]`,
+      says: "not shown",
+    })),
   ],
   "connector-key-owned": [
     {
-      what: "topics.regex in a connector's config, from which no ACLs can be derived",
-      bad: sink({ config: { "topics.regex": "user.*" } }),
-      good: sink({ config: { "tasks.max": 3 } }),
-      at: 'connect.connectors.copy.config["topics.regex"]',
+      what: "topics in a connector's config",
+      bad: sink({ config: { topics: "user.events" } }),
+      good: sink({ topics: [], config: { "topics.regex": "user.*" } }),
+      at: 'connect.connectors.copy.config["topics"]',
       says: "use topics",
     },
   ],
@@ -251,6 +288,15 @@ const RULES: CasesByRule = {
       at: 'connect.config["group.id"]',
       says: "creates their topics",
     },
+    ...["consumer.group.id", "consumer.group.instance.id", "producer.transactional.id", "producer.client.id"].map(
+      (key) => ({
+        what: `${key} in the workers' config, which all connectors would share`,
+        bad: stack({ config: { [key]: "lake" } }),
+        good: stack({}),
+        at: `connect.config["${key}"]`,
+        says: "remove it, because",
+      }),
+    ),
   ],
   "connect-secret-in-config": [
     {
@@ -296,8 +342,31 @@ const RULES: CasesByRule = {
       at: 'connect.config["consumer.max.pol.records"]',
       says: "write consumer.max.poll.records",
     },
+    {
+      what: "a key that identifies one client, without advising it for all clients",
+      bad: stack({ config: { "group.instance.id": "lake" } }),
+      good: stack({}),
+      at: 'connect.config["group.instance.id"]',
+      says: "remove it, because all tasks would have this id",
+    },
   ],
   "connector-provider-unknown": [
+    ...(
+      [
+        ["database.password", "${LEDGER_PASSWORD}", "${pg:password}"],
+        ["database.password", "${password}", "${pg:password}"],
+        ["database.hostname", "${LEDGER_HOST}", "${pg:host}"],
+        ["database.user", "${pg.user}", "${pg:user}"],
+        ["connection.url", "jdbc:x://db/a?user=a&password=${pw}", "jdbc:x://db/${topic}?user=a&password=${pg:pw}"],
+        ["camel.sink.endpoint.fileName", "${vault:files:name}", "${date:now:yyyy-MM-dd}/${exchangeId}"],
+      ] as const
+    ).map(([key, bad, good]) => ({
+      what: `${bad} in ${key}, which nothing resolves`,
+      bad: source({ config: { [key]: bad }, secrets: { pg: "pg-login" } }),
+      good: source({ config: { [key]: good }, secrets: { pg: "pg-login" } }),
+      at: `connect.connectors.shop.config["${key}"]`,
+      says: "write ${",
+    })),
     {
       what: "a reference to a config provider that the workers do not have",
       bad: source({ config: { "database.password": "${secrets:stock/pg-login:password}" } }),
@@ -314,12 +383,137 @@ const RULES: CasesByRule = {
     },
   ],
   "connector-client-override": [
+    ...(
+      [
+        ["producer.override.bootstrap.servers", "other:9092", "use the workers' brokers and credentials"],
+        ["admin.override.security.protocol", "PLAINTEXT", "use the workers' brokers and credentials"],
+        ["producer.override.transactional.id", "mine", "exactly once"],
+        ["producer.override.max.poll.records", "5", "write consumer.override.max.poll.records"],
+        ["producer.override.linger.mss", "5", "write producer.override.linger.ms"],
+        ["consumer.override.group.id", "lake", "a source reads no topic"],
+      ] as const
+    ).map(([key, value, says]) => ({
+      what: `${key} in a source's config`,
+      bad: source({ config: { [key]: value } }),
+      good: source({ config: { "producer.override.max.request.size": 20971520 } }),
+      at: `connect.connectors.shop.config["${key}"]`,
+      says,
+    })),
     {
-      what: "a client override in a connector's config, which Connect would reject",
-      bad: source({ config: { "producer.override.max.request.size": 20971520 } }),
-      good: source({}, { connect: { config: { "producer.max.request.size": 20971520 } } }),
-      at: 'connect.connectors.shop.config["producer.override.max.request.size"]',
-      says: 'connect.config: { producer.max.request.size: "20971520" }',
+      what: "other brokers for a sink, although the workers' policy would allow them",
+      bad: sink({ config: { "consumer.override.bootstrap.servers": "other:9092" } }, ANY_OVERRIDE),
+      good: sink({ config: { "consumer.override.check.crcs": false } }, ANY_OVERRIDE),
+      at: 'connect.connectors.copy.config["consumer.override.bootstrap.servers"]',
+      says: "use the workers' brokers and credentials",
+    },
+    {
+      what: "a sink with the group of another sink",
+      bad: stack({ connectors: { copy: inGroup("connect-lake"), lake: toFileOfEvents } }),
+      good: stack({ connectors: { copy: inGroup("events-to-lake"), lake: toFileOfEvents } }),
+      at: 'connect.connectors.copy.config["consumer.override.group.id"]',
+      says: "the group of lake",
+    },
+    {
+      what: "an override on workers that can only allow all overrides or none",
+      bad: { ...sink(inGroup("lake")), kafka: { version: "4.1.2" } },
+      good: {
+        ...sink(inGroup("lake"), ANY_OVERRIDE),
+        kafka: { version: "4.1.2" },
+      },
+      at: 'connect.connectors.copy.config["consumer.override.group.id"]',
+      says: "Kafka 4.2 or later",
+    },
+  ],
+  "connector-key-ignored": (
+    [
+      [{ "transforms.hide.type": MASK }, { transforms: "hide" }, 'config["transforms"]=hide'],
+      [{ "transforms.a.b.type": MASK }, { transforms: "a.b" }, "a.b is not in transforms"],
+      [{ "predicates.p.type": "P", ...FILTER_IF_P }, { predicates: "p" }, "p is not in predicates"],
+      [{ "predicates.p.type": "P", predicates: "p", ...FILTER }, FILTER_IF_P, 'config["transforms.drop.predicate"]=p'],
+      [{ "topic.creation.big.include": "a" }, { "topic.creation.groups": "big" }, "not in topic.creation.groups"],
+      [{ "value.converter.schemas.enable": true }, { "value.converter": JSON_CONVERTER }, `=${JSON_CONVERTER}`],
+      [{ "transform.hide.type": MASK }, undefined, "write transforms.hide.type"],
+      [{ "producer.linger.ms": 5 }, undefined, "write producer.override.linger.ms"],
+      [{ "max.request.size": 5_000_000 }, undefined, "write producer.override.max.request.size"],
+      [{ "errors.deadletterqueue.topic.name": "shop.public.orders" }, undefined, "only sinks"],
+    ] as const
+  ).map(([config, addition, says]) => ({
+    what: `a source with only ${JSON.stringify(config)}`,
+    bad: source({ config }),
+    good: source({ config: addition ? { ...config, ...addition } : { "batch.size": 5 } }),
+    at: `connect.connectors.shop.config["${Object.keys(config)[0] ?? ""}"]`,
+    says,
+  })),
+  "connector-topic-not-allowed": [
+    {
+      what: "a table whose topic is not in writes",
+      bad: secured({ config: TWO_TABLES }, "shop.public.refunds"),
+      good: secured({ config: TWO_TABLES, prefixes: ["shop.public.re"] }, "shop.public.refunds"),
+      at: 'connect.connectors.shop.config["table.include.list"]',
+      says: "add shop.public.refunds to connect.connectors.shop.writes",
+    },
+    {
+      what: "a table whose topic may be written but does not exist",
+      bad: secured({ config: TWO_TABLES, prefixes: ["shop."] }),
+      good: secured({ config: { ...TWO_TABLES, "topic.creation.default.partitions": 1 }, prefixes: ["shop."] }),
+      at: 'connect.connectors.shop.config["table.include.list"]',
+      says: "declare shop.public.refunds in topics.items",
+    },
+    {
+      what: "an outbox router, which does not write to the topic of its table",
+      bad: secured({ config: OUTBOX }),
+      good: secured({ config: OUTBOX, prefixes: ["outbox.event."] }, "outbox.event.refund"),
+      at: 'connect.connectors.shop.config["transforms"]',
+      says: "outbox.event.*",
+    },
+    {
+      what: "a source for all tables whose only matching topic is the one for its transactions",
+      bad: secured({ writes: ["orders"], config: { "provide.transaction.metadata": true } }, "orders"),
+      good: secured({ config: { "provide.transaction.metadata": true } }),
+      at: 'connect.connectors.shop.config["topic.prefix"]',
+      says: "shop.*",
+    },
+    {
+      what: "a source that lists its topics as a sink would",
+      bad: secured({ writes: [], topics: ["shop.public.orders"] }),
+      good: secured({}),
+      at: "connect.connectors.shop.topics",
+      says: "list them in connect.connectors.shop.writes",
+    },
+    {
+      what: "a pattern from which no ACL follows",
+      bad: { ...sink({ topics: [], config: { "topics.regex": ".*events" } }), security: SCRAM },
+      good: { ...sink({ config: { "topics.regex": ".*events" } }), security: SCRAM },
+      at: 'connect.connectors.copy.config["topics.regex"]',
+      says: "no ACL for user.events",
+    },
+    {
+      what: "the older Iceberg sink without its control topic",
+      bad: { ...sink({ class: OLDER_ICEBERG_SINK.className }), security: SCRAM },
+      good: {
+        ...sink({
+          class: OLDER_ICEBERG_SINK.className,
+          acls: OLDER_ICEBERG_SINK.acls.map(({ operation, resource, name, pattern }) => ({
+            operations: [operation],
+            resource,
+            name,
+            pattern,
+          })),
+        }),
+        security: SCRAM,
+        topics: { items: { "user.events": {}, "control-iceberg": {} } },
+      },
+      at: "connect.connectors.copy.class",
+      says: "declare control-iceberg in topics.items",
+    },
+  ],
+  "connector-uses-other-cluster": [
+    {
+      what: "a schema history on the cluster from which the connector has moved",
+      bad: source({ ...MYSQL, config: { [HISTORY_SERVERS]: "previous-kafka:9092" } }),
+      good: source({ ...MYSQL, config: { [HISTORY_SERVERS]: "kafka:9092" } }),
+      at: `connect.connectors.shop.config["${HISTORY_SERVERS}"]`,
+      says: "another Kafka cluster",
     },
   ],
   "connector-without-topics": [

@@ -12,6 +12,15 @@ const MESSAGE = "message A { int32 a = 1; }";
 const PROTO3 = `syntax = "proto3"; ${MESSAGE}`;
 const referringTo = (subject: string) => ({ schema: PROTO3, references: [{ name: "b.proto", subject }] });
 
+const DRAFT_2020 = { $schema: "https://json-schema.org/draft/2020-12/schema" };
+const TERM = { $ref: "#/definitions/term" };
+const SUM = { properties: { sum: { type: "array", items: TERM } } };
+const expression = (branches: readonly object[]) => ({
+  $schema: "http://json-schema.org/draft-07/schema#",
+  properties: { root: TERM },
+  definitions: { term: { oneOf: branches }, minus: { properties: { minus: TERM } }, sum: SUM },
+});
+
 const RULES: CasesByRule = {
   "schema-unreadable": [
     {
@@ -75,6 +84,20 @@ const RULES: CasesByRule = {
       good: schemas({ a: { $schema: "http://json-schema.org/draft-07/schema#" } }),
       at: "schemaRegistry.schemas.a",
       says: "write it in draft 7",
+    },
+    {
+      what: "alternatives that refer back to themselves through two definitions",
+      bad: schemas({ a: expression([{ $ref: "#/definitions/minus" }, { $ref: "#/definitions/sum" }]) }),
+      good: schemas({ a: expression([{ $ref: "#/definitions/minus" }, SUM]) }),
+      at: "schemaRegistry.schemas.a",
+      says: "/definitions/term/oneOf",
+    },
+    {
+      what: "such a schema, unless its subject has the level NONE",
+      bad: schemas({ a: { schema: DRAFT_2020, compatibility: "FULL" } }),
+      good: schemas({ a: { schema: DRAFT_2020, compatibility: "NONE" } }),
+      at: "schemaRegistry.schemas.a",
+      says: "compatibility: NONE",
     },
   ],
   "schemas-too-large": [

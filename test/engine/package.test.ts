@@ -101,7 +101,7 @@ describe("the package", function () {
       [join(installed, "deploy", "command.mjs"), "check", "--preset", "selfmonitor"],
       folder,
     );
-    assert.deepEqual(packagesOf(files), ["avsc", "kafka-platform"]);
+    assert.deepEqual(packagesOf(files), ["kafka-platform"]);
     assert.deepEqual(
       files.filter((url) => url.includes("/node_modules/kafka-platform/") && !url.endsWith(".mjs")),
       [],

@@ -12,6 +12,7 @@ import { assertPoolsArePresent, ignoresPools, NODE_POOLS_ANNOTATION, reportMissi
 import type { StrimziKind } from "./kinds.ts";
 import { convertStrimziListeners } from "./listeners.ts";
 import { convertStrimziLogging } from "./logging.ts";
+import { convertStrimziWindows } from "./maintenance.ts";
 import { convertStrimziNodes } from "./nodes.ts";
 import { readStrimziResources, type StrimziResource } from "./resources.ts";
 import { describeSkippedStrimziFields } from "./skipped.ts";
@@ -86,6 +87,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
     configMaps.filter(({ namespace }) => !namespace || !cluster.namespace || namespace === cluster.namespace),
   );
   const release = readKafkaVersion(kafka);
+  const maintenance = convertStrimziWindows(clusterSpec);
   const unreadFields = [
     { kind: "Kafka" as const, name: cluster.name, paths: clusterSpec.unreadPaths() },
     ...collectUnreadFields(pools, topics, users),
@@ -99,7 +101,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
     nodes: { ...nodes.settings, ...(isSpread ? { rackAwareness: { enabled: true } } : {}) },
     config: { ...KAFKA_DEFAULT_PROPERTIES, ...release.config, ...config, ...templates.config },
     tieredStorage: templates.tieredStorage,
-    optionalSettings: [...listeners.optionalSettings, ...templates.optionalSettings, ...logging.optionalSettings],
+    optionalSettings: [listeners, templates, logging, maintenance].flatMap(({ optionalSettings }) => optionalSettings),
     isExport: [cluster, ...pools].every(({ isExport }) => isExport),
     topics: importedTopics,
     users: userImport.users,
@@ -113,6 +115,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
       ...listeners.notes,
       ...templates.notes,
       ...logging.notes,
+      ...maintenance.notes,
       ...describeSkippedInternalTopics(all.map(({ name }) => name)),
       ...describeDuplicateTopics(topics, all, firstIndexes),
       ...describeSkippedStrimziFields(unreadFields),

@@ -72,7 +72,6 @@ const REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["cruiseControl", "kafka.rebalance moves replicas when brokers are added or removed"],
     ["jmxTrans", SKIP_REASONS.metrics],
     ["kafkaExporter", SKIP_REASONS.metrics],
-    ["maintenanceTimeWindows", "a deployment restarts the nodes when you run it"],
   ],
   KafkaNodePool: [
     ["resources.", SKIP_REASONS.resources],

@@ -2,6 +2,7 @@
 
 import { findBrokerConfigKey } from "../../../kafka/catalogue/catalogue.ts";
 import { ORDERED_BROKER_KEY_PAIRS, STRICTLY_ORDERED_KEY_PAIRS } from "../../../kafka/catalogue/orderedKeys.ts";
+import { findTopicConflicts } from "../../../kafka/catalogue/topicLimits.ts";
 import { dataDirectories } from "../../../kafka/paths.ts";
 import {
   brokerMaxRequestBytes,
@@ -18,6 +19,7 @@ import { ALWAYS_ERROR, ALWAYS_WARNING, listNonAbsentTopics, type SettingsRule } 
 import type { Settings } from "../../settings.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
+import { clientConflictFindings } from "./clientConflicts.ts";
 import { copyLagFindings, localRetentionFindings } from "./tieredStorage.ts";
 
 interface Conflict {
@@ -90,24 +92,27 @@ function brokerConflicts(settings: Settings): Conflict[] {
   ];
 }
 
-const COMPACTION_LAG_KEYS = ["min.compaction.lag.ms", "max.compaction.lag.ms"] as const;
-
-/** Checks the compaction lags of topics. A topic that sets only one of them inherits the other from the brokers. */
 function topicConflicts(settings: Settings): RuleFinding[] {
-  const { config } = settings.kafka;
-  return listNonAbsentTopics(settings).flatMap(({ name, config: own }) => {
-    const [min, max] = COMPACTION_LAG_KEYS.map((key) => Number(own[key] ?? config[`log.cleaner.${key}`] ?? Number.NaN));
-    const specifiedKey = COMPACTION_LAG_KEYS.find((key) => own[key] !== undefined);
-    if (specifiedKey === undefined || min === undefined || max === undefined || !(min > max)) return [];
-    return [
-      {
-        path: formatSettingPath(["topics", "items", name, "config", specifiedKey]),
-        found: formatRedacted(own[specifiedKey]),
-        expected: `min.compaction.lag.ms (${min}) to be at most max.compaction.lag.ms (${max})`,
-        remedy: "change one of the two",
-      },
-    ];
-  });
+  const { config: brokers } = settings.kafka;
+  const sizeOfBrokers = findTopicConflicts({}, brokers).filter(({ isRejected }) => !isRejected);
+  return [
+    ...sizeOfBrokers.map(({ lower, upper, expected, value }) => {
+      const key = lower.broker in brokers ? lower.broker : upper.broker;
+      const remedy = `set ${formatSettingPath(["kafka", "config", upper.broker])}=${value}, or lower ${lower.broker}`;
+      const path = formatSettingPath(["kafka", "config", key]);
+      return { path, found: formatRedacted(brokers[key]), expected, remedy, severity: "warning" as const };
+    }),
+    ...listNonAbsentTopics(settings).flatMap(({ name, config }) =>
+      findTopicConflicts(config, brokers).flatMap(({ lower, upper, expected, value, isRejected }): RuleFinding[] => {
+        const key = [lower.topic, upper.topic].find((candidate) => candidate in config);
+        if (key === undefined) return [];
+        const pathOf = (configKey: string) => formatSettingPath(["topics", "items", name, "config", configKey]);
+        const remedy = `set ${pathOf(upper.topic)}=${value}, or lower ${lower.topic}`;
+        const found = formatRedacted(config[key]);
+        return [{ path: pathOf(key), found, expected, remedy, ...(!isRejected && { severity: "warning" }) }];
+      }),
+    ),
+  ];
 }
 
 export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
@@ -116,7 +121,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Related properties in `kafka.config` or in a topic's config must not contradict each other, because Kafka rejects such a combination.",
+      "Related properties of brokers, topics, clients and connectors must not contradict each other, because Kafka would reject the combination or some records.",
     check: (settings) => [
       ...brokerConflicts(settings)
         .filter(({ wrong }) => wrong)
@@ -131,6 +136,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
           };
         }),
       ...topicConflicts(settings),
+      ...clientConflictFindings(settings),
       ...localRetentionFindings(settings),
       ...copyLagFindings(settings),
     ],

@@ -3,7 +3,7 @@
 import { parseJsonFile } from "../../../kafka/values/jsonFile.ts";
 import { formatRedacted } from "../../../kafka/values/redaction.ts";
 
-export const CONNECTOR_STATES = ["running", "paused", "absent"] as const;
+export const CONNECTOR_STATES = ["running", "paused", "stopped", "absent"] as const;
 
 export interface ConnectorSpec {
   readonly name: string;

@@ -7,8 +7,11 @@
 import type { Acl, AclOperation } from "../../../kafka/access/acl.ts";
 import { allowAcls } from "../../../kafka/access/acl.ts";
 import { type NamespaceDnsSettings, serviceHostname } from "../../../kafka/listeners.ts";
-import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { isValidTopicName, type TopicSpec } from "../../../kafka/topicFile.ts";
 import type { DeclaredConnector } from "../settings.ts";
+import type { TopicMatch } from "./javaPatterns.ts";
+import { isDebeziumSource } from "./role.ts";
+import { routeTopic } from "./routing.ts";
 import {
   type ClusterConnection,
   clusterClientProperties,
@@ -16,15 +19,12 @@ import {
   type ReplicationSettings,
 } from "./workers.ts";
 
-const SOURCE_CLASS_PATTERN = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
 /**
  * These connectors read a database log that records table changes only as statements, so they keep the results in a
  * schema history.
  */
 const HISTORY_CLASS_PATTERN = /^io\.debezium\.connector\.(?:mysql|mariadb|sqlserver|oracle|db2|informix)\./;
 const KAFKA_HISTORY = "io.debezium.storage.kafka.history.KafkaSchemaHistory";
-
-export const isDebeziumSource = (className: string): boolean => SOURCE_CLASS_PATTERN.test(className);
 
 /** The stack's own cluster, with the names under which connectors may refer to it. */
 export interface StackKafkaClusterRef {
@@ -60,25 +60,57 @@ const listContains = (value: string | undefined, word: string): boolean =>
 function targetsStackCluster(
   prefix: string,
   { config = {} }: DeclaredConnector,
-  { names, namespace }: StackKafkaClusterRef,
+  cluster: StackKafkaClusterRef,
 ): boolean {
-  const configuredServers = config[`${prefix}.kafka.bootstrap.servers`];
-  if (configuredServers === undefined) return true;
+  const servers = config[`${prefix}.kafka.bootstrap.servers`];
+  return servers === undefined || isStackAddress(servers, cluster);
+}
+
+/** Returns whether a value of `bootstrap.servers` lists only the stack's own brokers. */
+export function isStackAddress(servers: string, { names, namespace }: StackKafkaClusterRef): boolean {
   const hostNames = (service: string) => {
     const full = serviceHostname(service, namespace);
     return [service, `${service}.${namespace.name}`, `${service}.${namespace.name}.svc`, full];
   };
   const services = [names.bootstrap, ...(names.aliases ?? [])].flatMap(hostNames);
   const pods = hostNames(names.headless);
-  return configuredServers.split(",").every((address) => {
-    const host = address.trim().replace(/:\d+$/, "");
+  return servers.split(",").every((address) => {
+    const host = address
+      .trim()
+      .replace(/^\w+:\/\//, "")
+      .replace(/:\d+$/, "");
     return services.includes(host) || pods.some((podHost) => host === podHost || host.endsWith(`.${podHost}`));
   });
 }
 
 const defaultHistoryTopic = (connector: string): string => `kafka-connect-schema-history.${connector}`;
 
+/** Heartbeats and similar records pass through the connector's transforms. The schema history does not. */
+const routeInternalTopic = ({ kind, topic }: InternalTopic, { config = {} }: DeclaredConnector): TopicMatch[] =>
+  kind === "history" || kind === "signals" ? [] : routeTopic({ name: topic, isPrefix: false }, config, false);
+
+/** The original topics are included, because not every transform is known. */
 function internalTopics(name: string, declared: DeclaredConnector, cluster: StackKafkaClusterRef): InternalTopic[] {
+  return configuredTopics(name, declared, cluster).flatMap((original) => [
+    original,
+    // A routed topic may also receive rows, so it does not get the short retention of heartbeats.
+    ...routeInternalTopic(original, declared)
+      .filter(({ name: topic, isPrefix }) => !isPrefix && topic !== original.topic && isValidTopicName(topic))
+      .map(({ name: topic }) => ({ kind: original.kind, topic, operations: original.operations })),
+  ]);
+}
+
+/** Returns the prefixes of the internal topics whose names depend on their records, and which therefore get no ACL. */
+export const routedInternalPrefixes = (
+  name: string,
+  declared: DeclaredConnector,
+  cluster: StackKafkaClusterRef,
+): TopicMatch[] =>
+  configuredTopics(name, declared, cluster)
+    .flatMap((topic) => routeInternalTopic(topic, declared))
+    .filter((topic) => topic.isPrefix && topic.name !== "");
+
+function configuredTopics(name: string, declared: DeclaredConnector, cluster: StackKafkaClusterRef): InternalTopic[] {
   const { config = {} } = declared;
   const prefix = config["topic.prefix"];
   if (!isDebeziumSource(declared.class) || prefix === undefined || prefix.includes("${")) return [];

@@ -5,6 +5,7 @@
 
 import type { Acl } from "../../../kafka/access/acl.ts";
 import { allowAcls } from "../../../kafka/access/acl.ts";
+import { expandAclInput } from "../../../kafka/access/userSettings.ts";
 import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
 import { parseSecretFileReference, secretFileReference } from "../../../kafka/security/secretFiles.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
@@ -18,6 +19,8 @@ import {
   type StackKafkaClusterRef,
 } from "./debezium.ts";
 import { icebergAcls, icebergControlConfig, icebergControlTopicSpec, isIcebergSink } from "./iceberg.ts";
+import { listPatternMatches } from "./javaPatterns.ts";
+import { isSink, SINK_GROUP_KEY, sinkGroup, TOPICS_REGEX_KEY } from "./role.ts";
 import { type ClusterConnection, CONNECT_WORKER_PATHS } from "./workers.ts";
 
 /** The connector config keys that are derived from the rest of the declaration, each with what to use instead. */
@@ -25,7 +28,6 @@ export const RESERVED_CONNECTOR_KEYS: Readonly<Record<string, string>> = {
   name: "the connector's key in connect.connectors",
   "connector.class": "class",
   topics: "topics",
-  "topics.regex": "topics, from which the connector's ACLs are derived",
   "iceberg.control.topic": "the control topic that the platform creates for each Iceberg sink",
   "iceberg.control.group-id-prefix": "the default group prefix, which the connector's ACLs cover",
   "iceberg.coordinator.transactional.prefix": "the default transactional prefix, which the connector's ACLs cover",
@@ -65,6 +67,31 @@ const secretFolder = (connector: string, secret: string): string => `${connector
 export const connectorSecretFolders = (name: string, { secrets = {} }: DeclaredConnector): Record<string, string> =>
   Object.fromEntries(Object.entries(secrets).map(([secret, object]) => [secretFolder(name, secret), object]));
 
+/** The start of the names of the workers' own topics, such as their configs and the schema histories. */
+const WORKER_TOPIC_PREFIX = "kafka-connect-";
+
+const escapePattern = (text: string): string => text.replaceAll(/[^\w-]/g, "\\$&");
+
+/** Connect accepts either a list of topics or a pattern. Next to a pattern, `topics` and `prefixes` only give ACLs. */
+function subscriptionConfig(declared: DeclaredConnector): Record<string, string> | undefined {
+  const { topics = [], prefixes = [], config = {} } = declared;
+  const written = config[TOPICS_REGEX_KEY]?.trim();
+  if (written === undefined && (prefixes.length === 0 || !isSink(declared)))
+    return topics.length === 0 ? undefined : { topics: topics.join(",") };
+  const pattern =
+    written ?? [...topics.map(escapePattern), ...prefixes.map((prefix) => `${escapePattern(prefix)}.*`)].join("|");
+  const deadLetters = config[DEAD_LETTER_TOPIC_KEY]?.trim();
+  const mayMatch = (topic: string): boolean =>
+    listPatternMatches(pattern).some(({ name, isPrefix }) => isPrefix && topic.startsWith(name));
+  const excluded = [
+    // All connectors have the workers' user, so no ACL keeps a sink from copying these topics.
+    ...(mayMatch(WORKER_TOPIC_PREFIX) ? [WORKER_TOPIC_PREFIX] : []),
+    // Connect rejects a sink that would read its own dead letters.
+    ...(deadLetters && mayMatch(deadLetters) ? [`${escapePattern(deadLetters)}$`] : []),
+  ];
+  return { [TOPICS_REGEX_KEY]: excluded.length === 0 ? pattern : `(?!${excluded.join("|")})(?:${pattern})` };
+}
+
 /**
  * Returns the connector as it is sent to Connect.
  * @param cluster the stack's own cluster, and how the workers connect to it
@@ -74,14 +101,18 @@ export function buildConnectorSpec(
   declared: DeclaredConnector,
   cluster: { readonly own: ClusterConnection; readonly home: StackKafkaClusterRef },
 ): ConnectorSpec {
-  const { topics = [], config = {}, state = "running", autoRestart } = declared;
+  const { config = {}, secrets = {}, state = "running", autoRestart } = declared;
+  const subscription = subscriptionConfig(declared);
   const resolved = Object.entries(config).map(([key, value]) => [
     key,
-    value.replace(SECRET_REFERENCE, (_, secret: string, file: string) =>
-      secretFileReference(file, {
-        ...KAFKA_NODE_PATHS,
-        secrets: `${CONNECT_WORKER_PATHS.logins}/${secretFolder(name, secret)}`,
-      }),
+    value.replace(SECRET_REFERENCE, (text, secret: string, file: string) =>
+      // Other text of this form belongs to the plugin.
+      !Object.hasOwn(secrets, secret)
+        ? text
+        : secretFileReference(file, {
+            ...KAFKA_NODE_PATHS,
+            secrets: `${CONNECT_WORKER_PATHS.logins}/${secretFolder(name, secret)}`,
+          }),
     ),
   ]);
   return {
@@ -90,16 +121,17 @@ export function buildConnectorSpec(
     ...(autoRestart === false && { autoRestart }),
     config: {
       "connector.class": declared.class,
-      ...(topics.length === 0
+      ...(subscription === undefined
         ? {}
         : {
-            topics: topics.join(","),
+            ...subscription,
             // Kafka's default header converter would guess a header's type from its text.
             "header.converter": "org.apache.kafka.connect.converters.ByteArrayConverter",
           }),
-      ...(isIcebergSink(declared.class) ? icebergControlConfig(name) : {}),
+      ...(isIcebergSink(declared.class) ? icebergControlConfig(name, config[SINK_GROUP_KEY]?.trim()) : {}),
       ...debeziumClientConfig(name, declared, cluster),
       ...(Object.fromEntries(resolved) as Record<string, string>),
+      ...(TOPICS_REGEX_KEY in config && subscription),
     },
   };
 }
@@ -118,15 +150,37 @@ export function connectorTopicReferences({
   ];
 }
 
+function sinkPatternAcls({ prefixes = [], config = {} }: DeclaredConnector): Acl[] {
+  const pattern = config[TOPICS_REGEX_KEY];
+  const matches = pattern === undefined ? [] : listPatternMatches(pattern).filter(({ name }) => name !== "");
+  return [
+    ...prefixes.flatMap((prefix) => allowAcls(["Read"], "topic", prefix, "prefixed")),
+    ...matches.flatMap(({ name, isPrefix }) => allowAcls(["Read"], "topic", name, isPrefix ? "prefixed" : "literal")),
+  ];
+}
+
+function sourceAcls({ prefixes = [], config = {} }: DeclaredConnector): Acl[] {
+  const createsTopics = config["topic.creation.default.partitions"] !== undefined;
+  const offsetsTopic = config["offsets.storage.topic"]?.trim();
+  return [
+    ...prefixes.flatMap((prefix) =>
+      allowAcls(createsTopics ? ["Write", "Create"] : ["Write"], "topic", prefix, "prefixed"),
+    ),
+    // The workers create this topic with the settings that it needs.
+    ...(offsetsTopic ? allowAcls(["Read", "Write", "Create", "DescribeConfigs"], "topic", offsetsTopic) : []),
+  ];
+}
+
 /** Returns the ACLs that the workers' user needs for a connector. */
 export const connectorAcls = (name: string, declared: DeclaredConnector, cluster: StackKafkaClusterRef): Acl[] => [
   ...connectorTopicReferences(declared).flatMap(({ topic, key }) =>
-    key === "topics"
-      ? [...allowAcls(["Read"], "topic", topic), ...allowAcls(["Read"], "group", `connect-${name}`)]
-      : allowAcls(["Write"], "topic", topic),
+    allowAcls([key === "topics" ? "Read" : "Write"], "topic", topic),
   ),
-  ...(isIcebergSink(declared.class) ? icebergAcls(name) : []),
+  ...(subscriptionConfig(declared) ? allowAcls(["Read"], "group", sinkGroup(name, declared.config)) : []),
+  ...(isSink(declared) ? sinkPatternAcls(declared) : sourceAcls(declared)),
+  ...(isIcebergSink(declared.class) ? icebergAcls(name, declared.config?.[SINK_GROUP_KEY]?.trim()) : []),
   ...debeziumAcls(name, declared, cluster),
+  ...(declared.acls ?? []).flatMap(expandAclInput),
 ];
 
 /** Returns the topics that a connector uses internally, in addition to those that it lists. */

@@ -11,7 +11,7 @@ const FORMATS_BY_KEY_SUFFIX: readonly (readonly [ending: RegExp, form: RegExp, e
 /** Returns what the key expects if the value is invalid, or undefined if the value may be valid. */
 export function checkConnectPropertyValue(key: string, value: string): string | undefined {
   if (isConfigProviderReference(value)) return undefined;
-  const [, client, property = ""] = /^(producer|consumer)\.(.+)$/.exec(key) ?? [];
+  const [, client, property = ""] = /^(producer|consumer)\.(?:override\.)?(.+)$/.exec(key) ?? [];
   if (client === "producer" || client === "consumer") return validateClientConfigValue(client, property, value);
   const row = FORMATS_BY_KEY_SUFFIX.find(([ending]) => ending.test(key));
   return row === undefined || row[1].test(value.trim()) ? undefined : row[2];

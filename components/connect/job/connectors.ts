@@ -4,7 +4,7 @@
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
@@ -14,7 +14,7 @@ import { describeFailureWithoutSecrets, findFailureReason } from "./failure.ts";
 import { type ConnectorChange, isConnectorSwitchedOver, planConnectors } from "./plan.ts";
 import { statusCommands } from "./reasonCommands.ts";
 import { hasSecretReferences } from "./redact.ts";
-import type { ConnectorInfo, ConnectRestClient } from "./rest.ts";
+import { type ConnectorInfo, type ConnectRestClient, hasStopped } from "./rest.ts";
 
 const POLL_INTERVAL_MS = 1_000;
 /** Most connectors have tasks by this time. A mirror connector that has nothing to mirror yet may never get any. */
@@ -66,6 +66,8 @@ export async function reconcileConnectors(
   const running = declared
     .filter(({ name, state }) => state === "running" && !switched.includes(name))
     .map(({ name }) => name);
+  const stopped = declared.filter(({ state }) => state === "stopped").map(({ name }) => name);
+  if (stopped.length > 0) await retryUntilDeadline("the stopped connectors", retry, () => assertStopped(api, stopped));
   const code = await waitUntilAllRunning(api, running, found, retry, out);
   out.document({ outcome: code === AGENT_EXIT_CODES.ok ? "done" : "failed", changes, left, others });
   if (code === AGENT_EXIT_CODES.ok) out.line(`${running.length} connectors run`);
@@ -85,6 +87,13 @@ function applyChange(api: ConnectRestClient, change: ConnectorChange): Promise<v
   if (change.kind === "create") return api.create(change.name, change.config, change.state);
   if (change.kind === "update") return api.put(change.name, change.config);
   return change.kind === "delete" ? api.delete(change.name) : api.change(change.name, change.kind);
+}
+
+/** The workers confirm a stop before the tasks have ended, and the offsets can only be reset after that. */
+async function assertStopped(api: ConnectRestClient, names: readonly string[]): Promise<void> {
+  const found = await api.connectors();
+  const active = names.filter((name) => !hasStopped(found.get(name)));
+  if (active.length > 0) throw new TransientError(`not stopped yet: ${active.join(", ")}`);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The agent commands that keep the connectors in their declared state. */
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
+import type { ConnectorOffsetsInput } from "./offsets.ts";
 import type { ConnectorRestartInput } from "./requestedRestart.ts";
 
 export interface ConnectorsCommandInput {
@@ -57,6 +58,19 @@ export const requestedConnectorRestartCommand = defineJsonCommand<ConnectorResta
     const report = await runConnectorRestart(input, { deadline, say: out.progress });
     out.document(report);
     if (report.outcome === "unhealthy") return AGENT_EXIT_CODES.failed;
+    return report.outcome === "refused" || report.outcome === "unknown"
+      ? AGENT_EXIT_CODES.refused
+      : AGENT_EXIT_CODES.ok;
+  },
+});
+
+export const connectorOffsetsCommand = defineJsonCommand<ConnectorOffsetsInput>({
+  name: "connector-offsets",
+  description: "Read the offsets of one connector, or change them while it is stopped",
+  async run(input, { deadline, out }) {
+    const { runConnectorOffsets } = await import("./offsets.ts");
+    const report = await runConnectorOffsets(input, { deadline, say: out.progress });
+    out.document(report);
     return report.outcome === "refused" || report.outcome === "unknown"
       ? AGENT_EXIT_CODES.refused
       : AGENT_EXIT_CODES.ok;

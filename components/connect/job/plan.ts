@@ -16,7 +16,7 @@ export type ConnectorChange =
       readonly name: string;
       readonly config: Readonly<Record<string, string>>;
       /** The connector's initial state. */
-      readonly state: "running" | "paused";
+      readonly state: "running" | "paused" | "stopped";
     }
   | { readonly kind: "update"; readonly name: string; readonly config: Readonly<Record<string, string>> }
   | { readonly kind: "pause" | "resume" | "stop" | "delete"; readonly name: string };
@@ -53,10 +53,12 @@ export function planConnectors(
     if (existing === undefined) return [{ kind: "create", name, config: wanted, state }];
     const isPaused = /PAUSED|STOPPED/.test(existing.state);
     return [
-      // Pause before updating, so that the connector does not run with the new config.
+      // Pause or stop before updating, so that the connector does not run with the new config.
+      ...(state === "stopped" && existing.state !== "STOPPED" ? [{ kind: "stop" as const, name }] : []),
       ...(state === "paused" && !isPaused ? [{ kind: "pause" as const, name }] : []),
       ...(isSameConfig(existing.config, wanted) ? [] : [{ kind: "update" as const, name, config: wanted }]),
       ...(state === "running" && isPaused && !switched ? [{ kind: "resume" as const, name }] : []),
+      ...(state === "paused" && existing.state === "STOPPED" && !switched ? [{ kind: "pause" as const, name }] : []),
     ];
   });
   const undeclared = [...found].filter(([name]) => !declared.some((connector) => connector.name === name));

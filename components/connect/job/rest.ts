@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { TransientError } from "../../../kafka/client/retry.ts";
+import { parseExactJson, stringifyExactJson } from "../../../kafka/values/exactJson.ts";
 import { REST_LOGIN_KEYS, restLoginFolder, restLoginSecretName } from "../config/restLogin.ts";
 import { parseWorkersUrl, validationCommands, workerLogCommand } from "./reasonCommands.ts";
 import { hasSecretReferences, isFixedWorkerMessage, WITHHELD_MESSAGE } from "./redact.ts";
@@ -13,10 +14,15 @@ export interface ConnectorInfo {
   readonly tasks: readonly { readonly id: number; readonly state: string; readonly trace?: string }[];
   /** The stack trace, if the connector itself failed. */
   readonly trace?: string;
+  /** `source` or `sink`, if the workers have the plugin. */
+  readonly type?: string;
 }
 
+export const hasStopped = (connector: ConnectorInfo | undefined): boolean =>
+  connector?.state === "STOPPED" && connector.tasks.length === 0;
+
 interface InfoResponse {
-  readonly info: { readonly config: Record<string, string> };
+  readonly info: { readonly config: Record<string, string>; readonly type?: string };
 }
 
 interface StatusResponse {
@@ -38,7 +44,16 @@ export interface ValidatedConnectorSetting {
 /** An unclassified exception on a worker (HTTP 500). It either comes from a plugin or is transient. */
 export class ConnectWorkerException extends TransientError {}
 
-/** How far a source connector has read one of its source partitions. */
+/** The fields of a partition or an offset. Connect allows no nested values. */
+type OffsetFields = Readonly<Record<string, string | number | boolean | null>>;
+
+/** How far a connector has read one partition. A source connector chooses the fields itself. */
+export interface ConnectorOffset {
+  readonly partition: OffsetFields;
+  readonly offset: OffsetFields | null;
+}
+
+/** How far one of MirrorMaker's connectors has read one of its source partitions. */
 export interface ConnectorSourceOffset {
   readonly partition: Readonly<Record<string, string | number>>;
   readonly offset: Readonly<Record<string, number>> | null;
@@ -48,7 +63,7 @@ export interface ConnectorSourceOffset {
 interface PluginCall {
   readonly name: string;
   /** If the request has no config, the connector is assumed to refer to secrets. */
-  readonly config?: Readonly<Record<string, string>>;
+  readonly config?: Readonly<Record<string, string>> | undefined;
 }
 
 const TIMEOUT_MS = 90_000;
@@ -81,7 +96,10 @@ export class ConnectRestClient {
     return new Map(
       Object.entries(infos).map(([name, { info }]) => {
         const { connector, tasks } = statuses[name]?.status ?? { connector: { state: "UNASSIGNED" }, tasks: [] };
-        return [name, { config: info.config, tasks, ...connector }];
+        return [
+          name,
+          { config: info.config, tasks, ...connector, ...(info.type !== undefined && { type: info.type }) },
+        ];
       }),
     );
   }
@@ -145,19 +163,23 @@ export class ConnectRestClient {
     await this.#request("POST", `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=${onlyFailed}`);
   }
 
-  /** Returns how far a source connector has read (KIP-875). */
+  /** Returns how far a connector has read (KIP-875). */
   async offsets(name: string): Promise<ConnectorSourceOffset[]> {
     return (await this.#request<{ offsets: ConnectorSourceOffset[] }>("GET", `${connectorPath(name)}/offsets`)).offsets;
   }
 
-  /** Sets the offsets at which a stopped connector will resume. */
-  async setOffsets(name: string, offsets: readonly ConnectorSourceOffset[]): Promise<void> {
-    if (offsets.length > 0) await this.#request("PATCH", `${connectorPath(name)}/offsets`, { offsets }, { name });
+  /**
+   * Sets the offsets at which a stopped connector will resume.
+   * @param config the connector's config. Without it, the plugin's error is withheld.
+   */
+  async setOffsets(name: string, offsets: readonly ConnectorOffset[], config?: PluginCall["config"]): Promise<void> {
+    if (offsets.length > 0)
+      await this.#request("PATCH", `${connectorPath(name)}/offsets`, { offsets }, { name, config });
   }
 
   /** Deletes the offsets of a stopped connector, so that it starts from the beginning. */
-  async forgetOffsets(name: string): Promise<void> {
-    await this.#request("DELETE", `${connectorPath(name)}/offsets`, undefined, { name });
+  async forgetOffsets(name: string, config?: PluginCall["config"]): Promise<void> {
+    await this.#request("DELETE", `${connectorPath(name)}/offsets`, undefined, { name, config });
   }
 
   async delete(name: string): Promise<void> {
@@ -186,14 +208,14 @@ export class ConnectRestClient {
         method,
         signal: AbortSignal.timeout(TIMEOUT_MS),
         headers: { ...this.#authorizationHeader(), ...(body !== undefined && { "content-type": "application/json" }) },
-        ...(body !== undefined && { body: JSON.stringify(body) }),
+        ...(body !== undefined && { body: stringifyExactJson(body) }),
       });
     } catch (error) {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
       throw new TransientError(`${this.url}: ${cause instanceof Error ? cause.message : String(cause)}`);
     }
     const text = await response.text();
-    if (response.ok) return (text === "" ? undefined : JSON.parse(text)) as T;
+    if (response.ok) return (text === "" ? undefined : parseExactJson(text)) as T;
     // During a rolling restart, some workers may still have the previous setting or the previous password.
     if (response.status === 401)
       throw new TransientError(`${method} ${requestPath}: 401 ${this.#explainRejectedLogin()}`);

@@ -3,6 +3,7 @@ import { TransientError } from "../../../kafka/client/retry.ts";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { createRegistryRequester, type RegistryRequester } from "../../shared/runtime/registryRequest.ts";
 import type { SchemaRegistryKind } from "../../shared/services.ts";
+import { isSameSchema } from "./sameSchema.ts";
 
 /** A schema as the API expects it. */
 export interface SchemaRequest {
@@ -58,6 +59,29 @@ export class SchemaRegistryClient {
     return (await this.#get<{ compatibilityLevel: string }>("/config"))?.compatibilityLevel;
   }
 
+  /** Returns the compatibility level of an existing subject, or undefined if it has the global level. */
+  async subjectCompatibility(subject: string): Promise<string | undefined> {
+    // For a subject without its own level, Apicurio's version of Confluent's API reports the global level.
+    if (this.#kind === "apicurio") {
+      const rules = await this.#get<string[]>(`${artifactPath(subject)}/rules`);
+      if (rules?.includes("COMPATIBILITY") !== true) return undefined;
+    }
+    return (await this.#get<{ compatibilityLevel: string }>(configPath(subject)))?.compatibilityLevel;
+  }
+
+  /** @param level undefined gives the subject the global level */
+  async setSubjectCompatibility(subject: string, level: string | undefined): Promise<void> {
+    if (level !== undefined) {
+      const response = await this.#request(configPath(subject), { method: "PUT", body: { compatibility: level } });
+      // Another replica of Apicurio may not have read a subject that was just created.
+      if (response === undefined) throw new TransientError(`the registry does not list the subject ${subject}`);
+    } else if ((await this.subjectCompatibility(subject)) !== undefined) {
+      // Apicurio's version of Confluent's API does not delete the level NONE.
+      const path = this.#kind === "apicurio" ? `${artifactPath(subject)}/rules/COMPATIBILITY` : configPath(subject);
+      await this.#request(path, { method: "DELETE" });
+    }
+  }
+
   /** Returns the number of a subject's newest version, or undefined if it has no versions. */
   async newest(subject: string): Promise<number | undefined> {
     return (await this.newestSchema(subject))?.version;
@@ -73,6 +97,31 @@ export class SchemaRegistryClient {
     // Apicurio mistakes an Avro record for a JSON Schema if the record has an attribute called `properties`.
     const isAvroRecord = schemaType === "JSON" && (JSON.parse(schema) as { type?: unknown }).type === "record";
     return { version, schemaType: isAvroRecord ? "AVRO" : schemaType };
+  }
+
+  /** Like {@link versionOf}, but the version must also have the schema's defaults, aliases and documentation. */
+  async exactVersionOf(subject: string, schema: SchemaRequest): Promise<number | undefined> {
+    const found = await this.#lookUp(subject, schema);
+    return found?.isExact ? found.version : undefined;
+  }
+
+  async #lookUp(
+    subject: string,
+    request: SchemaRequest,
+  ): Promise<{ version: number; id: number; isExact: boolean } | undefined> {
+    const found = await this.#post<{ version: number; id: number }>(subjectPath(subject), request);
+    if (found === undefined || this.#kind === "confluent") return found && { ...found, isExact: true };
+    // Only Apicurio's own API returns an Avro schema as it was stored. The other API rewrites its names.
+    const stored = this.#required(
+      await this.#request(`/apis/registry/v3/ids/contentIds/${found.id}`),
+      `the schema ${found.id}`,
+    );
+    return { ...found, isExact: isSameSchema(stored.toString(), request.schema, request.schemaType) };
+  }
+
+  /** Whether an earlier version can become the newest again. Confluent's registry keeps one version for each schema. */
+  get canRepeatVersions(): boolean {
+    return this.#kind === "apicurio";
   }
 
   /** Returns the version number of a schema, or undefined if the schema is not registered under the subject. */
@@ -101,7 +150,7 @@ export class SchemaRegistryClient {
         // Unlike its version of Confluent's check, Apicurio's own check gives reasons and does not load Protobuf imports.
         await this.#request(`/apis/registry/v2/groups/default/artifacts/${encodeURIComponent(subject)}/test`, {
           method: "PUT",
-          headers: { "content-type": schema.schemaType === "JSON" ? "application/json" : "application/x-protobuf" },
+          headers: { "content-type": contentTypeOf(schema) },
           body: Buffer.from(schema.schema),
         });
         return undefined;
@@ -117,7 +166,29 @@ export class SchemaRegistryClient {
     }
   }
 
-  /** Registers a schema and returns its id, which records refer to. */
+  /** Makes a schema the newest version of its subject, and returns its id. */
+  async addVersion(subject: string, request: SchemaRequest): Promise<number> {
+    // If its lookup finds a version, Apicurio's version of Confluent's API returns that version's id and stores nothing.
+    const found = this.#kind === "apicurio" ? await this.#lookUp(subject, request) : undefined;
+    if (found === undefined) return this.register(subject, request);
+    // The response to an earlier attempt may have been lost.
+    if (found.isExact && found.version === (await this.newest(subject))) return found.id;
+    const content = {
+      content: request.schema,
+      contentType: contentTypeOf(request),
+      references: request.references.map(({ name, subject: artifactId, version }) => ({
+        groupId: null,
+        artifactId,
+        version: String(version),
+        name,
+      })),
+    };
+    const options = { method: "POST", headers: { "content-type": "application/json" }, body: { content } };
+    const added = parseBody(await this.#request(`${artifactPath(subject)}/versions`, options));
+    return this.#required(added as { contentId: number } | undefined, `the id of ${subject}`).contentId;
+  }
+
+  /** Registers a schema unless the registry knows it, and returns its id, which records refer to. */
   async register(subject: string, schema: string | SchemaRequest): Promise<number> {
     const registered = await this.#post<{ id: number }>(`${subjectPath(subject)}/versions`, schema).catch(
       (error: unknown) => {
@@ -131,8 +202,8 @@ export class SchemaRegistryClient {
   }
 
   async #checkCompatibility(subject: string, schema: string | SchemaRequest, query = "") {
-    const configPath = `/config/${encodeURIComponent(subject)}?defaultToGlobal=true`;
-    const level = (await this.#get<{ compatibilityLevel: string }>(configPath))?.compatibilityLevel ?? "";
+    const config = await this.#get<{ compatibilityLevel: string }>(`${configPath(subject)}?defaultToGlobal=true`);
+    const level = config?.compatibilityLevel ?? "";
     // Without `/latest`, Apicurio compares with all versions, whatever the level is.
     const versions = level.endsWith("_TRANSITIVE") ? "" : "/latest";
     const requestPath = `/compatibility${subjectPath(subject)}/versions${versions}${query}`;
@@ -162,3 +233,10 @@ const parseBody = (response: Buffer | undefined): unknown =>
   response === undefined ? undefined : JSON.parse(response.toString());
 
 const subjectPath = (subject: string): string => `/subjects/${encodeURIComponent(subject)}`;
+const configPath = (subject: string): string => `/config/${encodeURIComponent(subject)}`;
+/** The path of a subject in Apicurio's own API. */
+const artifactPath = (subject: string): string =>
+  `/apis/registry/v3/groups/default/artifacts/${encodeURIComponent(subject)}`;
+
+const contentTypeOf = ({ schemaType }: SchemaRequest): string =>
+  schemaType === "PROTOBUF" ? "application/x-protobuf" : "application/json";

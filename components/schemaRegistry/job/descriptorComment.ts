@@ -17,6 +17,11 @@ const digestOf = (text: string): string => createHash("sha256").update(text.trim
 export const withDescriptorComment = (text: string, descriptor: string): string =>
   `${text.trimEnd()}\n${PREFIX}${digestOf(text)} ${descriptor}\n`;
 
+export function withoutDescriptorComment(text: string): string {
+  const start = text.lastIndexOf(PREFIX);
+  return (start < 0 ? text : text.slice(0, start)).trimEnd();
+}
+
 /** Returns the descriptor of a registered schema in base64, or undefined if an application has registered only its text. */
 export function findProtobufDescriptor(registered: string): string | undefined {
   if (isBinaryProtobufSchema(registered)) return registered;

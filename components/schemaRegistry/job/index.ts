@@ -21,7 +21,7 @@ const BUCKET_TIMEOUT_MS = 120_000;
 
 export const reconcileSchemasCommand = defineJsonCommand<SchemasCommandInput>({
   name: "schemas",
-  description: "Register the declared schemas that are missing from the registry, and list undeclared ones",
+  description: "Make each declared schema the newest version of its subject, and list undeclared subjects",
   async run({ schemas, url, kind, key: keyFile, check, alone }, { env, deadline, connected, out }) {
     const { reconcileSchemas } = await import("./schemas.ts");
     const { parseSchemasFile } = await import("../schemas/declaration.ts");

@@ -80,19 +80,22 @@ export function createRegistryProxy({ upstream, prefix, key }: RegistryProxyOpti
     const body = await buffer(incoming);
     // Drop the encoding headers, because the body is sent in one piece and the response is parsed here.
     const headers = omitHeaders(incoming.headers, "authorization", "transfer-encoding", "accept-encoding");
-    const upstreamRequest = openUpstream(incoming, path.replace(/\/versions(?=\?|$)/, ""), {
-      ...headers,
-      "content-length": body.length,
-    });
-    const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      upstreamRequest.on("response", resolve).on("error", reject).end(body);
-    });
-    const text = (await buffer(response)).toString("utf8");
+    const lookUp = async (content: Buffer) => {
+      const lookupPath = path.replace(/\/versions(?=\?|$)/, "");
+      const upstreamRequest = openUpstream(incoming, lookupPath, { ...headers, "content-length": content.length });
+      const response = await new Promise<IncomingMessage>((resolve, reject) => {
+        upstreamRequest.on("response", resolve).on("error", reject).end(content);
+      });
+      return { response, text: (await buffer(response)).toString("utf8") };
+    };
+    const exact = await lookUp(body);
+    const plainBody = exact.response.statusCode === 404 ? withoutJavaStringTypes(body) : undefined;
+    const { response, text } = plainBody === undefined ? exact : await lookUp(plainBody);
     if (response.statusCode === 200) {
       const { id } = JSON.parse(text) as { id: number };
       outgoing.writeHead(200, { "content-type": CONTENT_TYPE }).end(JSON.stringify({ id }));
     } else if (response.statusCode === 404 && NOT_FOUND_BODY.test(text)) {
-      sendError(outgoing, 403, 40301, `This schema is not registered, and ${READ_ONLY_MESSAGE}`);
+      sendError(outgoing, 403, 40301, `This schema is not registered, and ${READ_ONLY_MESSAGE}. ${SERIALIZER_ADVICE}`);
     } else {
       outgoing.writeHead(response.statusCode ?? 502, { "content-type": CONTENT_TYPE }).end(text);
     }
@@ -146,6 +149,19 @@ export function createRegistryProxy({ upstream, prefix, key }: RegistryProxyOpti
 
 const READ_ONLY_MESSAGE =
   "schemas can only be changed in the platform's stack file: add the schema to schemaRegistry.schemas, or set schemaRegistry.applicationsRegister=true to let applications register schemas";
+
+const SERIALIZER_ADVICE =
+  "If the stack file already has the schema, give the serializer auto.register.schemas=false and use.latest.version=true";
+
+/**
+ * Returns a request without the attribute that Avro's code generator adds to each string and map for `stringType=String`,
+ * or undefined if it has none. The attribute only selects a Java class, so the records have the same bytes without it.
+ */
+function withoutJavaStringTypes(body: Buffer): Buffer | undefined {
+  const text = body.toString("utf8");
+  const plain = text.replaceAll(String.raw`,\"avro.java.string\":\"String\"`, "");
+  return plain === text ? undefined : Buffer.from(plain);
+}
 
 const omitHeaders = (headers: IncomingHttpHeaders, ...names: readonly string[]): OutgoingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => !names.includes(name)));

@@ -1,5 +1,5 @@
 /**
- * Implements the command that reconciles schemas. The schemas are checked first, so that nothing changes if one of them
+ * Implements the command that makes each declared schema the newest version of its subject. The schemas are checked first, so that nothing changes if one of them
  * is incompatible. Those that cannot be checked in advance are registered before the others.
  */
 
@@ -13,6 +13,7 @@ import {
   toSchemaDeclarations,
 } from "../schemas/declaration.ts";
 import { type SchemaObjection, type SchemaRegistryClient, type SchemaRequest, toSchemaObjection } from "./api.ts";
+import { compareLevels, formatLevel, type LevelComparison, type Retrying, setLevels } from "./subjectLevels.ts";
 
 export interface ReconcileSchemasOptions {
   /** The declared schemas, keyed by subject. */
@@ -26,7 +27,7 @@ export interface ReconcileSchemasOptions {
   readonly registered?: () => Promise<void>;
 }
 
-/** A declared schema that is not registered yet. */
+/** A declared schema that is not the newest version of its subject yet. */
 interface MissingSchema {
   readonly subject: string;
   readonly declaration: SchemaDeclaration;
@@ -34,6 +35,14 @@ interface MissingSchema {
   readonly newest: number | undefined;
   /** The referenced subjects that get a new version first. Until then, the schema cannot be checked exactly. */
   readonly waitsFor: readonly string[];
+  /** The earlier version that the stack file goes back to. */
+  readonly repeats?: number | undefined;
+}
+
+interface ComparisonInput extends Pick<ReconcileSchemasOptions, "alone"> {
+  readonly declarations: ReadonlyMap<string, SchemaDeclaration>;
+  /** The subjects in the registry. */
+  readonly known: ReadonlySet<string>;
 }
 
 interface Comparison {
@@ -45,8 +54,6 @@ interface Comparison {
   readonly versions: Map<string, number>;
 }
 
-type Retrying = <T>(what: string, request: () => Promise<T>) => Promise<T>;
-
 export async function reconcileSchemas(
   api: SchemaRegistryClient,
   options: ReconcileSchemasOptions,
@@ -54,8 +61,47 @@ export async function reconcileSchemas(
 ): Promise<AgentExitCode> {
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   const retrying: Retrying = (what, request) => retryUntilDeadline(what, retry, request);
-  const comparison = await compareWithRegistry(api, options, retrying);
-  const { missing, drift, refusals } = comparison;
+  const declarations = toSchemaDeclarations(options.declared);
+  const known = new Set(await retrying("the schema registry", () => api.subjects()));
+  const existing = [...declarations].filter(([subject]) => known.has(subject));
+  const levels = await compareLevels(api, existing, retrying);
+  // The registry checks a schema at the subject's current level, so the declared level must be set first.
+  const changes = options.check ? [] : levels.changes;
+  let code: AgentExitCode | undefined;
+  try {
+    await setLevels(api, changes, "to", retrying);
+    const comparison = await compareWithRegistry(api, { declarations, known, alone: options.alone }, retrying);
+    code = await applyComparison(api, { comparison, levels, retrying }, options, out);
+    return code;
+  } finally {
+    // If the stack file were reverted after a failure, a lowered level would stay, because it is no longer declared.
+    if (code !== AGENT_EXIT_CODES.ok) await setLevels(api, changes, "from", retrying);
+  }
+}
+
+interface Findings {
+  readonly comparison: Comparison;
+  readonly levels: LevelComparison;
+  readonly retrying: Retrying;
+}
+
+/** Reports the differences, and registers the missing schemas unless the command only checks. */
+async function applyComparison(
+  api: SchemaRegistryClient,
+  { comparison, levels, retrying }: Findings,
+  options: ReconcileSchemasOptions,
+  out: Reporter,
+): Promise<AgentExitCode> {
+  const { missing, refusals } = comparison;
+  const levelDrift = [
+    ...(options.check ? levels.changes : [])
+      .filter(({ to }) => to !== undefined)
+      .map(({ subject, from, to }) => `${subject}: its compatibility is ${formatLevel(from)}, expected ${to}`),
+    ...(options.alone ? levels.undeclared : []).map(
+      ({ subject, from }) => `${subject}: its compatibility ${from} is not declared, left alone`,
+    ),
+  ];
+  const drift = [...comparison.drift, ...levelDrift];
   const report = { missing: missing.map(({ subject }) => subject), drift };
   const refuse = (reasons: readonly string[]): AgentExitCode => {
     for (const reason of reasons) out.error(`refused: ${reason}`);
@@ -67,13 +113,14 @@ export async function reconcileSchemas(
   const print = options.check ? out.error : out.line;
   for (const line of drift) print(`drift: ${line}`);
   if (options.check) {
-    for (const { subject } of missing) out.error(`drift: ${subject}: the declared schema is not registered`);
+    for (const { subject } of missing) out.error(`drift: ${subject}: the declared schema is not the newest version`);
     const differs = missing.length + drift.length > 0;
     out.document({ outcome: differs ? "drift" : "done", ...report });
     return differs ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
   }
   const refusal = await registerMissing(api, comparison, retrying, out, options.registered);
   if (refusal !== undefined) return refuse([refusal]);
+  for (const { subject, to } of levels.changes) out.line(`set the compatibility of ${subject} to ${formatLevel(to)}`);
   out.line(`${Object.keys(options.declared).length} schemas are registered`);
   out.document({ outcome: "done", ...report });
   return AGENT_EXIT_CODES.ok;
@@ -81,12 +128,10 @@ export async function reconcileSchemas(
 
 async function compareWithRegistry(
   api: SchemaRegistryClient,
-  { declared, alone }: ReconcileSchemasOptions,
+  { declarations, known, alone }: ComparisonInput,
   retrying: Retrying,
 ): Promise<Comparison> {
-  const declarations = toSchemaDeclarations(declared);
   const { sorted, blocked } = sortSubjectsByReferences(declarations);
-  const known = new Set(await retrying("the schema registry", () => api.subjects()));
   const missing = new Map<string, MissingSchema>();
   const versions = new Map<string, number>();
   const unchecked = new Set<string>();
@@ -110,20 +155,32 @@ async function compareWithRegistry(
       );
       continue;
     }
-    const version = waitsFor.length > 0 ? undefined : await retrying(subject, () => api.versionOf(subject, request));
-    versions.set(subject, version ?? newest.version);
-    if (version !== undefined) {
-      if (version < newest.version)
-        drift.push(`${subject}: the newest version is ${newest.version}, the declared schema is version ${version}`);
+    const version =
+      waitsFor.length > 0 ? undefined : await retrying(subject, () => api.exactVersionOf(subject, request));
+    const repeats = version !== undefined && version < newest.version ? version : undefined;
+    // An application may have registered the newer version, and its producers must not get an older schema.
+    if (repeats !== undefined && !alone) {
+      versions.set(subject, repeats);
+      drift.push(
+        `${subject}: the declared schema is version ${repeats}, and version ${newest.version} stays the newest, because applications may register; to go back, ${deletionAdvice(subject, repeats)}`,
+      );
       continue;
     }
-    missing.set(subject, schema);
+    versions.set(subject, newest.version);
+    if (version === newest.version) continue;
+    missing.set(subject, { ...schema, repeats });
+    if (repeats !== undefined && !api.canRepeatVersions) {
+      refusals.push(
+        `${subject}: the declared schema is version ${repeats}, which the registry cannot make the newest again; declare version ${newest.version}, or ${deletionAdvice(subject, repeats)}`,
+      );
+      continue;
+    }
     if (waitsFor.length > 0 || !api.canCheck(request)) unchecked.add(subject);
     if (!api.canCheck(request)) continue;
     const objection = await retrying(subject, () => api.findObjection(subject, request));
     // A schema that needs the new version of a reference cannot be loaded yet, so only its registration can tell.
     if (objection && (objection.isIncompatible || waitsFor.length === 0))
-      refusals.push(formatRefusal(schema, objection));
+      refusals.push(formatRefusal({ ...schema, repeats }, objection));
   }
   const others = [...known].filter((subject) => !declarations.has(subject)).sort();
   if (alone) drift.push(...others.map((subject) => `${subject}: not declared, left alone`));
@@ -161,7 +218,7 @@ async function registerMissing(
       const request = toRequest(declaration, versions);
       let id: number;
       try {
-        id = await retrying(`the schema of ${subject}`, () => api.register(subject, request));
+        id = await retrying(`the schema of ${subject}`, () => api.addVersion(subject, request));
       } catch (error) {
         const objection = toSchemaObjection(error);
         if (objection === undefined) throw error;
@@ -171,10 +228,14 @@ async function registerMissing(
       }
       registered.push(subject);
       out.line(`registered ${subject}: id ${id}`);
+      // Apicurio stores a level only for a subject that exists.
+      if (schema.newest === undefined && declaration.compatibility !== undefined)
+        await setLevels(api, [{ subject, from: undefined, to: declaration.compatibility }], "to", retrying);
       if (!referenced.has(subject)) continue;
       const version = await retrying(`the new version of ${subject}`, async () => {
         const found = await api.versionOf(subject, request);
-        if (found === undefined) throw new TransientError(`the registry does not list the new version of ${subject}`);
+        if (found === undefined || found <= (schema.newest ?? 0))
+          throw new TransientError(`the registry does not list the new version of ${subject}`);
         return found;
       });
       versions.set(subject, version);
@@ -201,14 +262,19 @@ function toRequest(
   };
 }
 
+const deletionAdvice = (subject: string, version: number): string =>
+  `delete the versions of ${subject} after version ${version}, as docs/schema-registry.md#go-back-to-an-earlier-version shows`;
+
 function formatRefusal(
-  { subject, newest, waitsFor }: MissingSchema,
+  { subject, newest, waitsFor, repeats }: MissingSchema,
   { isIncompatible, reason }: SchemaObjection,
 ): string {
   if (newest === undefined) return `${subject}: the registry rejects the declared schema: ${reason}`;
   const versions = `the registered versions, up to version ${newest}${reason === "" ? "" : `: ${reason}`}`;
   if (!isIncompatible)
     return `${subject}: the registry cannot compare the declared schema with ${versions}; if you removed a reference that those versions use, list it again`;
+  if (repeats !== undefined)
+    return `${subject}: the declared schema goes back to version ${repeats}, which is incompatible with ${versions}; declare version ${newest}, or give the subject compatibility: NONE until it is deployed`;
   const hint =
     waitsFor.length === 0
       ? ""

@@ -53,6 +53,7 @@ function findComparisonObstacle({
   draft,
   external,
   hasInternalReferences,
+  recursiveBranches,
 }: JsonSchemaFile): SubjectProblem[1] | undefined {
   if (draft.startsWith("draft/"))
     return {
@@ -67,6 +68,12 @@ function findComparisonObstacle({
       at: `/${idKeyword}`,
       why: "it is identified by a URN, and has a $ref to one of its own parts",
       remedy: `remove ${idKeyword}, or set it to an https address`,
+    };
+  if (recursiveBranches !== undefined)
+    return {
+      at: recursiveBranches,
+      why: "several of these branches are a $ref to a definition that leads back to them",
+      remedy: "replace each such $ref in this list with the definition that it refers to",
     };
   // Apicurio only provides the schemas that the text itself refers to.
   const used = new Set(external.map(({ name }) => name));

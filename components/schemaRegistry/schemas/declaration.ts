@@ -1,6 +1,7 @@
 /** The form in which the settings and the Job's input hold a declared schema. */
 
 import { type DependencyOrder, sortByDependencies } from "../../backup/job/schemas/dependencyOrder.ts";
+import type { CompatibilityLevel } from "../distributions.ts";
 
 export const SCHEMA_FORMATS = ["avro", "protobuf", "json"] as const;
 export type SchemaFormat = (typeof SCHEMA_FORMATS)[number];
@@ -24,10 +25,12 @@ export interface SchemaDeclaration {
   readonly references: readonly DeclaredReference[];
   /** The path in the stack file, or null for an inline schema. */
   readonly file: string | null;
+  /** Set if the subject does not have the level of the registry. */
+  readonly compatibility?: CompatibilityLevel | undefined;
 }
 
 /**
- * The text of an Avro schema without references, or the JSON text of a {@link SchemaDeclaration}. It is always a string,
+ * The text of an Avro schema without references or its own level, or the JSON text of a {@link SchemaDeclaration}. It is always a string,
  * because released programs read the schemas in the settings as strings.
  */
 export type DeclaredSchema = string;
@@ -45,8 +48,13 @@ export function parseSchemaMapping(text: string): Record<string, unknown> | unde
   }
 }
 
-export const toDeclaredSchema = ({ schema, format, references, file }: SchemaDeclaration): DeclaredSchema =>
-  JSON.stringify({ schema, format, references, file });
+export const toDeclaredSchema = ({
+  schema,
+  format,
+  references,
+  file,
+  compatibility,
+}: SchemaDeclaration): DeclaredSchema => JSON.stringify({ schema, format, references, file, compatibility });
 
 export const toSchemaDeclaration = (schema: DeclaredSchema): SchemaDeclaration => ({
   schema,

@@ -2,6 +2,7 @@
 
 import * as z from "zod";
 import { isJsonObject } from "../../shared/settings/path.ts";
+import { COMPATIBILITY_LEVELS } from "../distributions.ts";
 import { parseSchemaMapping, SCHEMA_FORMATS } from "./declaration.ts";
 
 const EXPECTED = { error: "expected a schema, or the path of its file" };
@@ -30,6 +31,10 @@ const longFormSchema = z.strictObject({
     )
     .optional()
     .meta({ description: "The other declared schemas that this schema uses" }),
+  compatibility: z
+    .enum(COMPATIBILITY_LEVELS)
+    .optional()
+    .meta({ description: "Compatibility level of this subject. Default: `schemaRegistry.compatibility`" }),
 });
 type LongForm = z.output<typeof longFormSchema>;
 
@@ -51,13 +56,16 @@ export const schemaInputSchema = z
     if (!isLongSchemaForm(value)) return toText(input);
     // The union accepts a faulty long form as an inline schema, so its mistakes are reported here.
     const { data, error } = longFormSchema.safeParse(value);
-    if (data) return JSON.stringify({ schema: toText(data.schema), format: data.format, references: data.references });
+    if (data) {
+      const { schema, format, references, compatibility } = data;
+      return JSON.stringify({ schema: toText(schema), format, references, compatibility });
+    }
     for (const issue of error.issues) {
       if (issue.code !== "unrecognized_keys") {
         context.addIssue({ ...issue });
         continue;
       }
-      const keys = issue.path.length === 0 ? "schema, format and references" : "name and subject";
+      const keys = issue.path.length === 0 ? "schema, format, references and compatibility" : "name and subject";
       for (const key of issue.keys)
         context.addIssue({ code: "custom", path: [...issue.path, key], message: `expected only the keys ${keys}` });
     }

@@ -6,6 +6,7 @@ import type { Ajv } from "ajv";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { isJsonObject, type JsonObject } from "../../shared/settings/path.ts";
 import { InvalidSchemaError, lineAt } from "./declaration.ts";
+import { findRecursiveBranches } from "./jsonRecursion.ts";
 
 export const DRAFT_7_ADDRESS = "http://json-schema.org/draft-07/schema#";
 
@@ -46,15 +47,17 @@ export interface JsonSchemaFile {
   readonly anchors: ReadonlySet<string>;
   readonly external: readonly ExternalJsonReference[];
   readonly hasInternalReferences: boolean;
+  /** The JSON pointer of a list of branches, several of which are references that lead back to the list. */
+  readonly recursiveBranches: string | undefined;
 }
 
 /**
  * Parses the text of an Avro or JSON schema.
  * @throws InvalidSchemaError with the line of the mistake, if Node.js reports its position
  */
-export function parseJsonText(text: string): unknown {
+export function parseJsonText(text: string, parse: (text: string) => unknown = JSON.parse): unknown {
   try {
-    return JSON.parse(text);
+    return parse(text);
   } catch (error) {
     const message = getErrorMessage(error);
     const [, why = message, offset] = /^(.*) at position (\d+)/s.exec(message) ?? [];
@@ -63,7 +66,11 @@ export function parseJsonText(text: string): unknown {
       /^(Unexpected token '.'), (?:\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(why) ?? [];
     const quoted = excerpt === undefined ? undefined : text.indexOf(excerpt) + Math.min(10, excerpt.length);
     const position = offset === undefined ? (quoted ?? text.trimEnd().length) : Number(offset);
-    throw new InvalidSchemaError({ at: `line ${lineAt(text, position)}`, why: token ?? why });
+    throw new InvalidSchemaError({
+      at: `line ${lineAt(text, position)}`,
+      why: token ?? why,
+      ...(/^\/[/*]/.test(text.slice(position)) && { remedy: "remove the comment, because JSON has none" }),
+    });
   }
 }
 
@@ -199,5 +206,6 @@ export function parseJsonSchema(text: string, references: ReadonlyMap<string, Js
     if (name !== undefined && referenced) external.push({ at, name, hasFragment: fragment !== "", target: referenced });
   }
   const hasInternalReferences = all.some(({ schema: { $ref } }) => typeof $ref === "string" && $ref.startsWith("#"));
-  return { document, draft, anchors, external, hasInternalReferences };
+  const recursiveBranches = hasInternalReferences ? findRecursiveBranches(all) : undefined;
+  return { document, draft, anchors, external, hasInternalReferences, recursiveBranches };
 }

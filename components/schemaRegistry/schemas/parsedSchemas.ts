@@ -2,7 +2,8 @@
 
 import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
 import { memoizeByValue } from "../../shared/memoize.ts";
-import { type AvroSchema, parseAvroSchema } from "../avro.ts";
+import { parseAvroSchema } from "../avro/parse.ts";
+import type { AvroSchema } from "../avro/types.ts";
 import {
   type DeclaredSchemas,
   formatOfSchemaFile,
@@ -14,7 +15,7 @@ import {
   sortSubjectsByReferences,
   toSchemaDeclarations,
 } from "./declaration.ts";
-import { type JsonSchemaFile, parseJsonSchema, parseJsonText } from "./jsonSchema.ts";
+import { type JsonSchemaFile, parseJsonSchema } from "./jsonSchema.ts";
 import { type ProtobufFile, parseProtobufSchema, UncheckedSchemaError } from "./protobuf.ts";
 
 /** A mistake in an entry of `references`. */
@@ -80,10 +81,7 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
       assertFileFitsFormat(declaration);
       if (format === "protobuf") parseInto(parsed.protobuf, parseProtobufSchema);
       else if (format === "json") parseInto(parsed.json, parseJsonSchema);
-      else {
-        parseJsonText(schema);
-        parseInto(parsed.avro, parseAvroSchema);
-      }
+      else parseInto(parsed.avro, parseAvroSchema);
     } catch (error) {
       if (error instanceof UncheckedSchemaError) unchecked.set(subject, error.problem);
       else if (error instanceof InvalidSchemaError) problems.set(subject, error.problem);
@@ -142,7 +140,8 @@ function findWrongTargets(declarations: Declarations, avro: ParsedSchemas["avro"
       }
       const avroTarget = avro.get(other);
       if (avroTarget === undefined || avroTarget.definitions.some((types) => types.has(name))) return [];
-      const [typeName = avroTarget.type.name] = avroTarget.definitions[0]?.keys() ?? [];
+      const { type, definitions } = avroTarget;
+      const [typeName = "name" in type ? type.name : undefined] = definitions[0]?.keys() ?? [];
       const remedy = typeName === undefined ? "remove the reference" : `set the reference's name to ${typeName}`;
       return [{ subject, index, found: `the name ${name}`, expected: `the full name of a type in ${other}`, remedy }];
     }),

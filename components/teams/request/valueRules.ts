@@ -1,5 +1,6 @@
 /** Finds values in a request that Kafka would reject or misinterpret. Stack files get the same checks. */
 import { suggestPropertyValueFix } from "../../../kafka/catalogue/propertyRemedy.ts";
+import { findTopicConflicts } from "../../../kafka/catalogue/topicLimits.ts";
 import { validateTopicConfigValue } from "../../../kafka/catalogue/validateValue.ts";
 import {
   findMissingUnitProblem,
@@ -39,6 +40,16 @@ function topicValueProblems(
         return optionalWarning("bytes-without-unit", path, findTinyRecordLimitProblem(key, value));
       const remedy = suggestPropertyValueFix(key, value);
       return [requestProblem("property-value-invalid", path, { found: formatRedacted(value, key), expected, remedy })];
+    }),
+    ...findTopicConflicts(config, {}).flatMap(({ lower, upper, expected, value, isRejected }) => {
+      const key = lower.topic in config ? lower.topic : upper.topic;
+      const details = {
+        found: formatRedacted(config[key]),
+        expected,
+        remedy: `raise ${upper.topic} to ${value}, or lower ${lower.topic}`,
+      };
+      const problem = requestProblem("property-over-another", [...at, "config", key], details);
+      return { ...problem, severity: isRejected ? ("error" as const) : ("warning" as const) };
     }),
   ];
 }

@@ -5,6 +5,7 @@
 import { isIP } from "node:net";
 import { ACL_CLUSTER_RESOURCE_NAME, type Acl, type AclOperation, formatAcl } from "../../../kafka/access/acl.ts";
 import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
+import { expandAclInput } from "../../../kafka/access/userSettings.ts";
 import { VALID_ACL_OPERATIONS } from "../../../kafka/access/validOperations.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
 import {
@@ -16,6 +17,8 @@ import {
   userSettingPath,
   WARN_IN_DEV_ERROR_IN_PROD,
 } from "../../rule.ts";
+import type { Settings } from "../../settings.ts";
+import { formatSettingPath } from "../../shared/settings/path.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 
 /** If an ACL grants more than any single application needs, returns what is expected instead. */
@@ -28,14 +31,31 @@ function narrowerExpectation({ permission, operation, resource, name, pattern }:
   return everything && resource !== "cluster" ? `a name or prefix of the ${resource}s that it needs` : undefined;
 }
 
-const overlyWideAclFindings = ({ name, user }: NamedUser): RuleFinding[] =>
-  user.acls.flatMap((acl) => {
+/** The ACLs at a path of the settings. */
+interface AclList {
+  readonly path: string;
+  readonly acls: readonly Acl[];
+}
+
+const connectorAclLists = ({ connect }: Settings): AclList[] =>
+  Object.entries(connect.enabled ? connect.connectors : {}).map(([name, { acls = [] }]) => ({
+    path: formatSettingPath(["connect", "connectors", name, "acls"]),
+    acls: acls.flatMap(expandAclInput),
+  }));
+
+const userAclList = ({ name, user }: NamedUser): AclList => ({
+  path: userSettingPath(name, name === ANONYMOUS_USER ? "roles" : "acls"),
+  acls: user.acls,
+});
+
+const overlyWideAclFindings = ({ path, acls }: AclList): RuleFinding[] =>
+  acls.flatMap((acl) => {
     const expected = narrowerExpectation(acl);
     return expected === undefined
       ? []
       : [
           {
-            path: userSettingPath(name, name === ANONYMOUS_USER ? "roles" : "acls"),
+            path,
             found: formatAcl(acl),
             expected,
             remedy: "narrow the ACL, or allow this rule with a reason",
@@ -47,12 +67,12 @@ const overlyWideAclFindings = ({ name, user }: NamedUser): RuleFinding[] =>
 const isSupportedOperation = (operation: AclOperation, version: string): boolean =>
   operation !== "TwoPhaseCommit" || !["3.9", "4.0"].includes(findKafkaVersionInfo(version)?.line ?? "");
 
-const invalidAclFindings = ({ name, user }: NamedUser, version: string): RuleFinding[] =>
-  user.acls.flatMap((acl) => {
+const invalidAclFindings = ({ path, acls }: AclList, version: string): RuleFinding[] =>
+  acls.flatMap((acl) => {
     const operations = VALID_ACL_OPERATIONS[acl.resource].filter((operation) =>
       isSupportedOperation(operation, version),
     );
-    const location = { path: userSettingPath(name, "acls"), found: formatAcl(acl) };
+    const location = { path, found: formatAcl(acl) };
     if (!operations.includes(acl.operation)) {
       return [
         {
@@ -82,8 +102,11 @@ export const USER_ACL_RULES: readonly SettingsRule[] = [
     id: "acl-too-wide",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     overridable: true,
-    summary: "An application user must not have ACLs on all resources. Use the admin user for that.",
-    check: (settings) => listUsersWithAnonymous(settings).flatMap(overlyWideAclFindings),
+    summary: "An application user or a connector must not have ACLs on all resources. Use the admin user for that.",
+    check: (settings) =>
+      [...listUsersWithAnonymous(settings).map(userAclList), ...connectorAclLists(settings)].flatMap(
+        overlyWideAclFindings,
+      ),
   },
   {
     id: "acl-impossible",
@@ -91,6 +114,8 @@ export const USER_ACL_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "An ACL must have a combination of resource, name, operations and host that Kafka accepts.",
     check: (settings) =>
-      listNonAbsentUsers(settings).flatMap((user) => invalidAclFindings(user, settings.kafka.version)),
+      [...listNonAbsentUsers(settings).map(userAclList), ...connectorAclLists(settings)].flatMap((list) =>
+        invalidAclFindings(list, settings.kafka.version),
+      ),
   },
 ];

@@ -18,20 +18,26 @@ import { toPlainValues } from "./plainValues.ts";
 import { addDuplicateKeyErrors, forEachYamlNode, type YamlTextOptions } from "./yamlText.ts";
 
 /** Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, which some Windows editors write. */
-export function decodeYamlBytes(bytes: Uint8Array): {
+export function decodeYamlBytes(bytes: Uint8Array): DecodedText {
+  const decoded = decodeTextBytes(bytes, CONTROL_CHARACTER);
+  const unreadable = decoded.unreadable ?? markdownFenceProblem(decoded.text);
+  return { text: decoded.text, ...(unreadable && { unreadable }) };
+}
+
+interface DecodedText {
   readonly text: string;
   readonly unreadable?: TextProblem;
-} {
+}
+
+/** @param forbidden matches the characters that the text must not contain. UTF-16 without its mark has zero bytes. */
+export function decodeTextBytes(bytes: Uint8Array, forbidden: RegExp | string = "\0"): DecodedText {
   const tooLarge = fileSizeProblem(bytes.length);
   if (tooLarge) return { text: "", unreadable: tooLarge };
   const encoding = BYTE_ORDER_MARKS.find(([, ...mark]) => mark.every((byte, i) => bytes[i] === byte))?.[0] ?? "utf-8";
   const text = new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, "\n");
-  const control = text.search(CONTROL_CHARACTER);
+  const control = text.search(forbidden);
   const problemIndex = isValidEncoding(bytes, encoding) ? control : text.indexOf("\uFFFD");
-  if (problemIndex === -1) {
-    const fence = markdownFenceProblem(text);
-    return fence ? { text, unreadable: fence } : { text };
-  }
+  if (problemIndex === -1) return { text };
   const expected = "text in UTF-8, or in UTF-16 with its byte-order mark";
   const found = problemIndex === control ? "a control character" : `bytes that are not ${encoding.toUpperCase()}`;
   return {

@@ -15,14 +15,14 @@ const FOLDER: TextProblem = { line: 1, found: "a folder", expected: "a file", re
  * Reads and decodes a file or a pipe, such as /dev/stdin, and follows links.
  * @throws the error of the file system, for example ENOENT
  */
-export function readTextFile(path: string): TextFile {
+export function readTextFile(path: string, decode: (bytes: Uint8Array) => TextFile = decodeYamlBytes): TextFile {
   const stats = statSync(path);
   const unreadable = stats.isDirectory() ? FOLDER : fileSizeProblem(stats.size);
   if (unreadable) return { text: "", unreadable };
   // The size of a pipe or a device is unknown until it has been read.
   const bytes = readAtMost(path, MAX_FILE_BYTES + 1);
   const tooLarge = fileSizeProblem(bytes.length);
-  if (tooLarge === undefined) return decodeYamlBytes(bytes);
+  if (tooLarge === undefined) return decode(bytes);
   return { text: "", unreadable: { ...tooLarge, found: `more than ${formatMebibytes(MAX_FILE_BYTES)}` } };
 }
 

@@ -25,6 +25,7 @@ import { LOGIN_HINTS } from "./loginKeys.ts";
 import { PLACEMENT_HINTS } from "./placementKeys.ts";
 import { POD_HINTS } from "./podKeys.ts";
 import { POOL_HINTS } from "./poolKeys.ts";
+import { WINDOW_HINTS } from "./windowKeys.ts";
 
 function remedyForRetention({ key, value }: ForeignKey): string {
   if (key.endsWith("Days")) return remedyForBrokerProperty("log.retention.hours", Number(value) * 24);
@@ -51,7 +52,16 @@ const GUESSED_NAME_HINTS: readonly ForeignKeyHint[] = [
   { at: /^kafka$/, key: /^namespace$/, remedy: setInstead("namespace.name") },
   { at: POD_SECTIONS, key: /^(?:cpu|memory)$/, remedy: (key) => useOwn(`resources.requests.${key.key}`)(key) },
   { at: /\.storage$/, key: /^type$/, remedy: "remove it, because the data is always on persistent volumes" },
-  { at: /^topics\.items/, key: /^replication$/, remedy: "use replicationFactor instead" },
+  {
+    at: /^topics\.items/,
+    key: /^(?:replication|rf|(?:num[-_]?)?replica(?:s_?count|tion_?count|_?count)|num_?replicas)$/i,
+    remedy: "use replicationFactor instead",
+  },
+  {
+    at: /^topics\.items/,
+    key: /^(?:configuration|(?:topic_?)?config(?:s|_?entries)|configMapRefs|properties|settings)$/i,
+    remedy: "use config instead",
+  },
   { at: /^topics\.items/, key: /^ttl$/, remedy: "use retention instead, with its unit" },
   { at: /^topics\.items/, key: /^retention[._]?ms$/i, remedy: "use retention instead, with its unit" },
   {
@@ -75,7 +85,7 @@ const GUESSED_NAME_HINTS: readonly ForeignKeyHint[] = [
   { at: /^zookeeper$/, key: /^(?:auth|tls)$/, remedy: "use security.mode instead" },
   {
     at: /^connect\.connectors\.[^.]+$/,
-    key: /^(?:tasks|tasksMax|maxTasks)$/,
+    key: /^(?:tasks|tasks_?max|max_?tasks)$/i,
     remedy: "write it as tasks.max under {at}.config",
   },
   {
@@ -120,6 +130,7 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
     remedy: "use externalAccess instead, and listeners.additional for more listeners",
   },
   ...POOL_HINTS,
+  ...WINDOW_HINTS,
   ...CLIENT_CERTIFICATE_HINTS,
   ...LOGIN_HINTS,
   ...CHART_HINTS,
@@ -147,7 +158,7 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   },
   {
     at: /^topics\.items/,
-    key: /^retention(?:Time|Minutes|Hours|Days)$/i,
+    key: /^(?:message_?)?retention_?(?:time|period)?_?(?:in_?)?(?:seconds|minutes|hours|days)?$/i,
     remedy: "use retention instead, with its unit",
   },
   { at: /^topics\.items/, key: /^(?:compact|compacted)$/, remedy: "use cleanupPolicy: compact instead" },
@@ -155,16 +166,37 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   { at: /^externalAccess\.gateway$/, key: /^port$/, remedy: setInstead("externalAccess.advertisedPort") },
   { at: /^externalAccess$/, key: /^(?:listeners|additional)$/, remedy: "use listeners.additional instead" },
   { at: /^externalAccess$/, key: /^service$/, remedy: "use externalAccess.type instead" },
-  { at: /^topics\.items/, key: /^minIsr$/i, remedy: "use minInSyncReplicas instead" },
+  { at: /^topics\.items/, key: /^min_?isr$/i, remedy: "use minInSyncReplicas instead" },
   { at: /^topics\.items/, key: /^(?:topicName|name)$/, remedy: "remove it, because the key above is the topic's name" },
   {
     at: /^topics\.items/,
     key: /^(?:readers|writers)$/,
     remedy: "remove it; only a team's topics have readers and writers (docs/teams.md)",
   },
-  { at: /^topics\.items/, key: /^description$/, remedy: "use purpose instead" },
+  { at: /^topics\.items/, key: /^(?:topic_?)?description$/i, remedy: "use purpose instead" },
+  {
+    at: /^topics\.items/,
+    key: /^(?:termination|deletion)_?protection$/i,
+    remedy: "remove it, because only state: absent deletes a topic, and its plan asks for confirmation",
+  },
   { at: /^topics\.items/, key: /^(?:owner|team)$/, remedy: "use contact instead" },
-  { at: /^connect\.connectors/, key: /^connector\.class$/, remedy: "use class instead" },
+  { at: /^connect\.connectors/, key: /^(?:connector\.class|class_?[nN]ame)$/, remedy: "use class instead" },
+  {
+    at: /^connect\.connectors/,
+    key: /^(?:(?:connector)?configuration|config_(?:non)?sensitive|properties)$/i,
+    remedy: "write its properties under {at}.config, with references to {at}.secrets for passwords",
+  },
+  { at: /^connect\.connectors/, key: /^pause$/, remedy: "use state: paused instead" },
+  {
+    at: /^connect\.connectors/,
+    key: /^topics?_?(?:regex|pattern)$/i,
+    remedy: "write it as topics.regex under {at}.config, or use prefixes",
+  },
+  {
+    at: /^connect\.connectors/,
+    key: /^(?:(?:alter|list|reset)O|o)ffsets$/,
+    remedy: "use the command connector instead (docs/connector-offsets.md)",
+  },
   { at: /^connect\.connectors\.[^.]+$/, key: /\./, remedy: "move it under {at}.config" },
   { at: /^connect$/, key: /^(?:image|build)$/, remedy: "list the plugins' images in connect.plugins" },
   {

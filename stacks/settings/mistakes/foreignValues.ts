@@ -13,6 +13,7 @@ import { remedyForClientCertificateValue } from "./clientCertificateKeys.ts";
 import { remedyForListenerValue } from "./listenerKeys.ts";
 import { listLoginAdvice } from "./loginKeys.ts";
 import { remedyForLogLevelValue } from "./logLevels.ts";
+import { remedyForSeveralDays, remedyForWindows } from "./windowKeys.ts";
 
 /** Other tools' words for the values of settings that have a list of allowed words. */
 const VALUE_SYNONYMS: readonly (readonly [written: RegExp, meant: string])[] = [
@@ -56,6 +57,14 @@ function remedyForAutoRestartMapping({ enabled, ...limits }: JsonObject): string
 export function remedyForOtherToolsValue(path: readonly SettingPathSegment[], value: unknown): string | undefined {
   const name = formatSettingPath(path);
   if (name === "listeners" && (Array.isArray(value) || typeof value === "string")) return remedyForListeners(value);
+  if (
+    /^maintenance(?:\.windows(?:\[\d+\])?)?$/.test(name) &&
+    [value].flat().some((item) => typeof item === "string" && /[*:]/.test(item))
+  )
+    return remedyForWindows(value);
+  const forDays =
+    path[0] === "maintenance" && path[3] === "days" && typeof value === "string" && remedyForSeveralDays(value);
+  if (typeof forDays === "string") return forDays;
   if (/^\w+\.jvmOptions$/.test(name) && isJsonObject(value)) return remedyForJvmMapping(String(path[0]), value);
   if (
     path.at(-1) === "autoRestart" &&

@@ -18,7 +18,7 @@ import { entryMapKeysAt, isMapEntryPath, settingAcceptsValue, settingKeysAt } fr
 import { bitnamiImportAdvice } from "./chartKeys.ts";
 import { remedyForOtherToolsValue } from "./foreignValues.ts";
 import { guessIntendedSettingValue } from "./intendedValue.ts";
-import { remedyForMisplacedKey, remedyForStackWideKey } from "./misplacedKeys.ts";
+import { remedyForMisplacedKey, remedyForNearbyKey, remedyForStackWideKey } from "./misplacedKeys.ts";
 import { readOnOrOff, remedyForSwitch } from "./switchOff.ts";
 
 export type SchemaIssue = z.core.$ZodIssue;
@@ -94,9 +94,13 @@ function guessEnumValue(issue: SchemaIssue, value: unknown): string | number | u
   const words = issue.values.map(String);
   // `production` matches `prod`, and vice versa.
   const prefixMatch = words.find(
-    (word) => /^[\w-]{3,}$/.test(plain) && (plain.startsWith(word) || word.startsWith(plain)),
+    (word) =>
+      /^[\w-]{3,}$/.test(plain) && (plain.startsWith(word.toLowerCase()) || word.toLowerCase().startsWith(plain)),
   );
-  const guess = suggestSimilarWords(plain, words)[0] ?? prefixMatch;
+  // An abbreviation such as `TU` is one letter away from several words, so its spelling is no guide.
+  const [expansion, otherExpansion] = words.filter((word) => plain.length > 1 && word.toLowerCase().startsWith(plain));
+  const guess =
+    (otherExpansion === undefined ? expansion : undefined) ?? suggestSimilarWords(plain, words)[0] ?? prefixMatch;
   return (
     issue.values.find((allowed): allowed is number => typeof allowed === "number" && String(allowed) === guess) ?? guess
   );
@@ -175,7 +179,10 @@ function describeUnknownKey(
       value === null || (isJsonObject(value) && Object.keys(value).every((childKey) => entryKeys.includes(childKey)))
     );
   });
-  const fallback = map === undefined ? "remove it" : `move it under ${formatSettingPath([...path.slice(0, -1), map])}`;
+  const fallback =
+    map === undefined
+      ? (remedyForNearbyKey(path, value) ?? "remove it")
+      : `move it under ${formatSettingPath([...path.slice(0, -1), map])}`;
   const remedy =
     remedyForMisplacedKey(path, tree) ??
     (guess === undefined ? (remedyForStackWideKey(path, value) ?? fallback) : `did you mean ${guess}?`);

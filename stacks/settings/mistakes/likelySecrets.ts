@@ -3,7 +3,9 @@
  * places, so that a new setting is searched too. The findings are warnings, because the match is a heuristic and
  * running stacks may contain such values.
  */
+
 import { remedyForSecretJvmFlag, remedyForSecretVariable } from "../../../components/additions/plaintextSecrets.ts";
+import { hasPlainSecret } from "../../../components/connect/secretRules.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { memoize } from "../../../components/shared/memoize.ts";
 import { JVM_OPTIONS_SECTIONS } from "../../../components/shared/settings/jvm.ts";
@@ -11,7 +13,6 @@ import { formatSettingPath, isJsonObject, type SettingPathSegment } from "../../
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import {
   containsLikelySecret,
-  exposesSecret,
   isLikelySecret,
   isSecretFlagValue,
   REDACTED_PLACEHOLDER,
@@ -39,7 +40,9 @@ function listSecrets(value: unknown, path: Path, name = ""): FoundSecret[] {
   if (typeof value === "string") {
     // Annotations such as vault.hashicorp.com/tls-secret, and clients' variables such as KAFKA_SECRET, name a Secret.
     const isReference = (name.includes("/") || path[0] === "clients") && /secret$/i.test(name);
-    return containsLikelySecret(value) || (!isReference && isLikelySecret(name, value)) ? [{ path, name, value }] : [];
+    // The colon of a reference would look like the one before the password in a URL.
+    const text = path[0] === "connect" ? value.replaceAll(/\$\{[^${}]*\}/g, "${}") : value;
+    return containsLikelySecret(text) || (!isReference && isLikelySecret(name, value)) ? [{ path, name, value }] : [];
   }
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value;
@@ -116,7 +119,7 @@ export function findLikelySecrets(settings: Settings, reported: readonly RuleFin
     const path = formatSettingPath(secret.path);
     // Connect has its own rule for certain secrets.
     const isReportedForConnect =
-      secret.path[0] === "connect" && secret.path.includes("config") && exposesSecret(secret.name, secret.value);
+      secret.path[0] === "connect" && secret.path.includes("config") && hasPlainSecret(secret.name, secret.value);
     if (isReportedForConnect || reportedPaths.has(path)) return [];
     const subject = secret.path.at(-1) === "value" && secret.name !== "" ? secret.name : path;
     return {

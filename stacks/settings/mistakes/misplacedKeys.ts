@@ -4,6 +4,7 @@ import { remedyForUnsupportedKey } from "../../../components/additions/unsupport
 import {
   formatSettingPath,
   getAtPath,
+  isJsonObject,
   type SettingPathSegment,
   withValueAtPath,
 } from "../../../components/shared/settings/path.ts";
@@ -105,4 +106,39 @@ export function remedyForStackWideKey(path: readonly SettingPathSegment[], value
   if (path.length > 2 || GENERIC_KEYS.has(key)) return undefined;
   const section = STACK_WIDE_SECTIONS.find((keys) => settingAcceptsValue([...keys, key], value));
   return section && `use ${formatSettingPath([...section, key])} instead, which applies to the whole stack`;
+}
+
+/** The words that other tools add to the name of a number or a list. */
+const FILLER_WORDS = /^(?:num|number|of|count|list|default|connector|initial)$/;
+
+/** Reduces `partitions_count`, `numPartitions` and `partitions` to the same text. */
+const keyStem = (key: string): string =>
+  key
+    .split(/[-_. ]|(?<=[a-z])(?=[A-Z])/)
+    .map((word) => word.toLowerCase())
+    .filter((word) => !FILLER_WORDS.test(word))
+    .map((word) => word.replace(/s$/, ""))
+    .join("");
+
+/**
+ * Returns the advice for a key that has another spelling here, or that belongs one level higher or lower. Without it, a
+ * user would remove the key and get a default.
+ */
+export function remedyForNearbyKey(path: readonly SettingPathSegment[], value: unknown): string | undefined {
+  const [parent, key] = [path.slice(0, -1), String(path.at(-1))];
+  const findIn = (section: readonly SettingPathSegment[], written = key) =>
+    settingKeysAt(section).find((known) => keyStem(known) === keyStem(written));
+  const sibling = findIn(parent);
+  if (sibling !== undefined) return `use ${sibling} instead`;
+  const wrapsSettings = isJsonObject(value) && Object.keys(value).some((child) => findIn(parent, child) !== undefined);
+  if (wrapsSettings && parent.length > 0) return `move its keys directly under ${formatSettingPath(parent)}`;
+  const sections = [
+    parent.slice(0, -1),
+    ...(parent.length > 0 ? settingKeysAt(parent).map((child) => [...parent, child]) : []),
+  ];
+  const [target, other] = sections.flatMap((section) => {
+    const known = GENERIC_KEYS.has(key) || key === "enabled" ? undefined : findIn(section);
+    return known !== undefined && settingAcceptsValue([...section, known], value) ? [[...section, known]] : [];
+  });
+  return target !== undefined && other === undefined ? `use ${formatSettingPath(target)} instead` : undefined;
 }

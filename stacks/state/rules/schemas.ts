@@ -1,6 +1,9 @@
 /** Change rules for schemas. A new version is compared with the last applied version, without querying a registry. */
 
-import { findAvroIncompatibilities } from "../../../components/schemaRegistry/avro.ts";
+import {
+  findAvroIncompatibilities,
+  findChangedMeanings,
+} from "../../../components/schemaRegistry/avro/compatibility.ts";
 import { SCHEMA_FORMAT_TITLES, toSchemaDeclarations } from "../../../components/schemaRegistry/schemas/declaration.ts";
 import { parseDeclaredSchemas } from "../../../components/schemaRegistry/schemas/parsedSchemas.ts";
 import type { Settings } from "../../../components/settings.ts";
@@ -18,24 +21,62 @@ import {
 
 const hasRegistry = (settings: AppliedSettings | Settings): boolean => settings.schemaRegistry.enabled;
 
-function incompatibleSchemas(previous: AppliedSettings, next: Settings): RuleFinding[] {
+/** Returns the two versions of each Avro schema that may have changed. The Job asks the registry about the other formats. */
+function listAvroChanges(previous: AppliedSettings, next: Settings) {
   if (!hasRegistry(previous) || !hasRegistry(next)) return [];
-  const { schemas, compatibility } = next.schemaRegistry;
+  const { schemas } = next.schemaRegistry;
   const applied = previous.schemaRegistry.schemas;
-  return [...toSchemaDeclarations(schemas)].flatMap(([subject, { references }]): RuleFinding[] => {
+  return [...toSchemaDeclarations(schemas)].flatMap(([subject, declaration]) => {
     // A schema also changes with the schemas that it refers to.
-    const isUnchanged = applied[subject] === schemas[subject] && references.length === 0;
+    const isUnchanged = applied[subject] === schemas[subject] && declaration.references.length === 0;
     if (!Object.hasOwn(applied, subject) || isUnchanged) return [];
     const [before, after] = [applied, schemas].map((all) => parseDeclaredSchemas(all).avro.get(subject));
-    // An invalid schema cannot be compared. The registries differ on the other formats, so the Job asks them.
+    // An invalid schema cannot be compared.
     if (before === undefined || after === undefined || before === after) return [];
-    return findAvroIncompatibilities(before, after, compatibility).map(({ field, why, remedy }) => ({
-      message: `The new schema of ${subject} is not ${compatibility} compatible, so consumers could get records that they cannot read.`,
-      path: formatSettingPath(["schemaRegistry", "schemas", subject]),
-      found: `${field === "" ? "the schema" : `field ${field}`} ${why}`,
-      expected: `a version that is ${compatibility} compatible with the deployed version`,
+    const path = formatSettingPath(["schemaRegistry", "schemas", subject]);
+    return [{ subject, path, before, after, level: declaration.compatibility ?? next.schemaRegistry.compatibility }];
+  });
+}
+
+const describeField = (field: string): string => (field === "" ? "the schema" : `field ${field}`);
+
+const incompatibleSchemas = (previous: AppliedSettings, next: Settings): RuleFinding[] =>
+  listAvroChanges(previous, next).flatMap(({ subject, path, before, after, level }) =>
+    findAvroIncompatibilities(before, after, level).map(({ field, why, remedy }) => ({
+      message: `The new schema of ${subject} is not ${level} compatible, so consumers could get records that they cannot read.`,
+      path,
+      found: `${describeField(field)} ${why}`,
+      expected: `a version that is ${level} compatible with the deployed version`,
       remedy: remedy ?? "keep the field and add a new field with a default, or use a new topic and subject",
-    }));
+    })),
+  );
+
+const changedMeanings = (previous: AppliedSettings, next: Settings): RuleFinding[] =>
+  listAvroChanges(previous, next).flatMap(({ subject, path, before, after, level }) =>
+    findChangedMeanings(before, after, level).map(({ field, why }) => ({
+      message: `Consumers of ${subject} would read wrong values from records that were written with the other version.`,
+      path,
+      found: `${describeField(field)} ${why}`,
+      expected: "the logical type of the deployed version",
+      remedy: "keep the field as it was, and add a new field with a default for the new type",
+    })),
+  );
+
+function removedLevels(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  if (!hasRegistry(previous) || !hasRegistry(next)) return [];
+  const applied = toSchemaDeclarations(previous.schemaRegistry.schemas);
+  const { schemas, compatibility: global } = next.schemaRegistry;
+  return [...toSchemaDeclarations(schemas)].flatMap(([subject, { compatibility }]): RuleFinding[] => {
+    const level = applied.get(subject)?.compatibility;
+    if (compatibility !== undefined || level === undefined || level === global) return [];
+    return [
+      {
+        path: formatSettingPath(["schemaRegistry", "schemas", subject, "compatibility"]),
+        found: `nothing (previously ${level})`,
+        expected: `a level, because the subject would keep ${level}`,
+        remedy: `write compatibility: ${global} next to the schema; after that deployment, you can remove the key`,
+      },
+    ];
   });
 }
 
@@ -73,8 +114,24 @@ export const SCHEMA_CHANGE_RULES: readonly ChangeRule[] = [
     // An override would not help, because the registry would reject the schema too.
     overridable: false,
     summary:
-      "A new schema version must be compatible with the previous version, at the level in `schemaRegistry.compatibility`. Otherwise consumers get records that they cannot read.",
+      "A new schema version must be compatible with the previous version, at the subject's compatibility level. Otherwise consumers get records that they cannot read.",
     check: incompatibleSchemas,
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "schema-meaning-changed",
+    severity: ALWAYS_ERROR,
+    summary:
+      "An Avro field must keep its logical type, such as its time unit or its scale, because Avro does not convert the stored numbers.",
+    check: changedMeanings,
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "schema-level-removed",
+    severity: ALWAYS_ERROR,
+    summary:
+      "A subject must have the registry's compatibility level before you remove its own level, because a deployment keeps the levels that are not declared.",
+    check: removedLevels,
   },
   {
     ...CHANGE_RULE_DEFAULTS,

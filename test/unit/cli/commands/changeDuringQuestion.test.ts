@@ -17,6 +17,7 @@ import { restoreRecords } from "../../../../components/backup/job/archive/restor
 import { restoreMetadata } from "../../../../components/backup/job/metadata/restore.ts";
 import { rebalanceCluster } from "../../../../components/balance/job/balance.ts";
 import type { BalanceInput } from "../../../../components/balance/job/input.ts";
+import { type ConnectorOffsetsInput, runConnectorOffsets } from "../../../../components/connect/job/offsets.ts";
 import {
   type ConnectorRestartInput,
   runConnectorRestart,
@@ -125,6 +126,29 @@ const CASES: readonly Case[] = [
         },
         interfere: () => states.fill("FAILED"),
         state: () => restarts,
+        close: () => {
+          server.close().closeAllConnections();
+        },
+      };
+    },
+  },
+  {
+    line: "connector reset shop orders --to earliest",
+    refusal: /offsets of orders have changed since the plan was made/,
+    setUp: async () => {
+      const offsets = [{ partition: { table: "orders" }, offset: { row: 1 } }];
+      const server = createServer(({ method, url = "" }, response) => {
+        if (method === "DELETE") offsets.length = 0;
+        const orders = { info: { config: {} }, status: { connector: { state: "STOPPED" }, tasks: [] } };
+        response.end(JSON.stringify(url.endsWith("/offsets") ? { offsets } : { orders }));
+      });
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+      return {
+        runJob: async ({ input }, out) =>
+          printReport(await runConnectorOffsets({ ...(input as ConnectorOffsetsInput), url }, retry()), out),
+        interfere: () => offsets.push({ partition: { table: "refunds" }, offset: { row: 1 } }),
+        state: () => offsets,
         close: () => {
           server.close().closeAllConnections();
         },

@@ -26,7 +26,7 @@ const FIELDS: Readonly<Record<keyof Specs, Readonly<Record<string, string>>>> = 
     "kafka.resources": "claims limits requests",
     "kafka.template.pod":
       "affinity tolerations priorityClassName terminationGracePeriodSeconds=90 imagePullSecrets hostAliases volumes",
-    "": "zookeeper topicOperator entityOperator clusterCa clientsCa cruiseControl jmxTrans kafkaExporter maintenanceTimeWindows",
+    "": "zookeeper topicOperator entityOperator clusterCa clientsCa cruiseControl jmxTrans kafkaExporter maintenanceTimeWindows=[monthly]",
     unheard: "of",
   },
   KafkaNodePool: {

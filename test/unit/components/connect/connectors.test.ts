@@ -111,7 +111,7 @@ class SmallConnect {
     const url = resolved(config["url"] ?? "dr");
     const trace = this.trace ?? `java.lang.Exception: no\nCaused by: java.net.UnknownHostException: ${url}`;
     const task = failed ? { id: 0, state: "FAILED", trace } : { id: 0, state };
-    return { info: { config }, status: { connector: { state }, tasks: [task] } };
+    return { info: { config }, status: { connector: { state }, tasks: state === "STOPPED" ? [] : [task] } };
   }
 }
 
@@ -166,6 +166,15 @@ describe("the agent's connectors command", () => {
   });
   afterEach(() => {
     connect.stop();
+  });
+
+  it("stops a connector before it changes its config, and lets a stopped connector be paused or resumed", async () => {
+    await run(connector("a"), connector("b", { state: "stopped" }));
+    const config = { "connector.class": "Mirror", topics: "refunds" };
+    await run(connector("a", { state: "stopped", config }), connector("b", { state: "stopped" }));
+    assert.match(said, /^stopped a\nupdated a\n0 connectors run/);
+    await run(connector("a", { config }), connector("b", { state: "paused" }));
+    assert.match(said, /^resumed a\npaused b\n/);
   });
 
   it("waits for a starting worker that still responds with 404", async () => {

@@ -192,7 +192,10 @@ const INVALID: Record<string, readonly [Schemas, RegExp]> = {
     },
     /the name c for both d and c/,
   ],
-  "a misspelt key": [{ a: { schema: MONEY, refs: [] } }, /schemas\.a\.refs[^]*schema, format and references/],
+  "a misspelt key": [
+    { a: { schema: MONEY, refs: [] } },
+    /schemas\.a\.refs[^]*schema, format, references and compatibility/,
+  ],
   "an unknown format": [{ a: { schema: MONEY, format: "proto" } }, /schemas\.a\.format[^]*protobuf/],
   "a fragment that Apicurio cannot compare": [
     { a: using(json({ items: { $ref: "b#/items" } }), "b"), b: json({ items: {} }) },

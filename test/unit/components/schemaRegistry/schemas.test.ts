@@ -19,26 +19,35 @@ const referring = (schema: string, ...subjects: string[]): string =>
  * Creates a registry that treats every schema as compatible unless it starts with `bad`. It cannot check a schema that
  * ends with `unchecked` in advance.
  */
-function registry(versions: Record<string, string[]>) {
+function registry(
+  versions: Record<string, string[]>,
+  levels: Record<string, string | undefined> = {},
+  canRepeatVersions = true,
+) {
   const registered: string[] = [];
   const api = {
+    canRepeatVersions,
+    compatibility: () => Promise.resolve("BACKWARD"),
+    subjectCompatibility: (subject: string) => Promise.resolve(levels[subject]),
+    setSubjectCompatibility: (subject: string, level: string | undefined) =>
+      Promise.resolve(void (levels[subject] = level)),
     subjects: () => Promise.resolve(Object.keys(versions)),
     newestSchema: (subject: string) => Promise.resolve({ version: versions[subject]?.length, schemaType: "AVRO" }),
     versionOf: (subject: string, request: SchemaRequest) => {
-      const at = versions[subject]?.indexOf(stored(request)) ?? -1;
+      const at = versions[subject]?.lastIndexOf(stored(request)) ?? -1;
       return Promise.resolve(at < 0 ? undefined : at + 1);
     },
     canCheck: ({ schema }: SchemaRequest) => !schema.endsWith("unchecked"),
     findObjection: (_: string, { schema }: SchemaRequest) =>
       Promise.resolve(schema.startsWith("bad") ? { isIncompatible: true, reason: "" } : undefined),
-    register: (subject: string, request: SchemaRequest) => {
+    addVersion: (subject: string, request: SchemaRequest) => {
       if (request.schema.startsWith("bad")) return Promise.reject(new Error("POST /subjects: 409 a field changed"));
       registered.push(`${subject} ${stored(request)}`);
       (versions[subject] ??= []).push(stored(request));
       return Promise.resolve(registered.length);
     },
   };
-  return { api: api as unknown as SchemaRegistryClient, registered };
+  return { api: { ...api, exactVersionOf: api.versionOf } as unknown as SchemaRegistryClient, registered };
 }
 
 async function run(
@@ -71,15 +80,43 @@ describe("reconciling schemas", () => {
     assert.deepEqual(registered, []);
   });
 
-  it("reports undeclared versions and subjects as drift, and leaves them unchanged", async () => {
-    const { api, registered } = registry({ a: ["1", "by hand"], other: ["1"] });
+  it("reports undeclared subjects as drift, and leaves them unchanged", async () => {
+    const { api, registered } = registry({ a: ["1"], other: ["1"] });
     const { code, text } = await run(api, { a: "1" });
     assert.equal(code, 0);
-    assert.match(text, /^drift: a: the newest version is 2, .* version 1/m);
     assert.match(text, /^drift: other: not declared/m);
     assert.equal((await run(api, { a: "1" }, { check: true })).code, 2);
     assert.deepEqual(registered, []);
-    assert.equal((await run(api, { a: "by hand" }, { check: true, alone: false })).code, 0);
+    assert.equal((await run(api, { a: "1" }, { check: true, alone: false })).code, 0);
+  });
+
+  it("makes an earlier version the newest again, unless an application may have registered the newer version", async () => {
+    const { api, registered } = registry({ a: ["1", "2"] });
+    assert.match((await run(api, { a: "1" }, { alone: false })).text, /^drift: a: .*version 2 stays the newest/m);
+    assert.equal((await run(api, { a: "1" }, { check: true })).code, 2);
+    assert.deepEqual(registered, []);
+    await run(api, { a: "1" });
+    assert.deepEqual(registered, ["a 1"]);
+  });
+
+  it("refuses an earlier version if the registry cannot repeat it", async () => {
+    const { code, text } = await run(registry({ a: ["1", "2"] }, {}, false).api, { a: "1" });
+    assert.equal(code, 3);
+    assert.match(text, /^refused: a: .*declare version 2, or delete the versions/m);
+  });
+
+  it("sets declared levels, restores them after a refusal, and keeps a level that was set by hand", async () => {
+    const levels: Record<string, string | undefined> = { manual: "FULL", same: "BACKWARD" };
+    const { api } = registry({ a: ["1"], manual: ["1"], same: ["1"] }, levels);
+    const atLevel = (schema: string) =>
+      toDeclaredSchema({ schema, format: "avro", references: [], file: null, compatibility: "FORWARD" });
+    for (const refused of [{ a: atLevel("bad") }, { a: atLevel("2"), later: "bad" }]) {
+      assert.equal((await run(api, refused)).code, 3);
+      assert.equal(levels["a"], undefined);
+    }
+    const { text } = await run(api, { a: atLevel("2"), b: atLevel("1"), manual: "1", same: "1" });
+    assert.deepEqual(levels, { a: "FORWARD", b: "FORWARD", manual: "FULL", same: undefined });
+    assert.match(text, /^drift: manual: its compatibility FULL is not declared/m);
   });
 
   it("registers referenced subjects first, and new versions of all that refer to a changed subject", async () => {
@@ -97,7 +134,7 @@ describe("reconciling schemas", () => {
 
   it("refers to the version of the declared schema, even if the subject has a newer version", async () => {
     const { api, registered } = registry({ b: ["1", "by hand"] });
-    await run(api, { a: referring("1", "b"), b: "1" });
+    await run(api, { a: referring("1", "b"), b: "1" }, { alone: false });
     assert.deepEqual(registered, ["a 1 b@1"]);
   });
 

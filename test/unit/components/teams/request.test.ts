@@ -126,6 +126,14 @@ users:
     );
   });
 
+  it("get a warning if a record cannot fit into a segment", () => {
+    const text = "topics:\n  shop.films: { config: { max.message.bytes: 30000000, segment.bytes: 20000000 } }\n";
+    assert.deepEqual(
+      requestValueProblems(request(text)).map(({ rule, severity, remedy }) => [rule, severity, remedy]),
+      [["property-over-another", "warning", "raise segment.bytes to 30000000, or lower max.message.bytes"]],
+    );
+  });
+
   it("are rejected if they are too large or are not a single plain YAML document", () => {
     const anchors = `a: &a [x, x]\nb: &b [*a, *a]\ntopics: *b\n`;
     assert.match(firstOf(anchors).found, /anchor/);

@@ -20,7 +20,7 @@ describe("the packages that a process loads", function () {
 
   for (const [name, args, expected] of [
     ["--help", ["deploy/command.mjs", "up", "--help"], ["commander"]],
-    ["check", CHECK, ["avsc", "commander", "yaml", "zod"]],
+    ["check", CHECK, ["commander", "yaml", "zod"]],
     ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "commander", "fflate", "yaml", "zod"]],
     [
       "the program's Kubernetes client",
@@ -48,8 +48,7 @@ describe("the packages that a process loads", function () {
   it("are linked for check, as are the modules of the checkout", () => {
     execFileSync(process.execPath, CHECK, { cwd: PROJECT_ROOT });
     const files = listLoadedFiles(CHECK, PROJECT_ROOT).filter((url) => !url.endsWith("/esbuild/lib/main.js"));
-    // The stack has an Avro schema, whose library is loaded on demand.
-    assert.deepEqual(packagesOf(files), ["avsc"]);
+    assert.deepEqual(packagesOf(files), []);
     assert.ok(files.length < 30, files.join("\n"));
     assert.deepEqual(
       files.filter((url) => url.endsWith(".ts") && !/\/(?:tools\/link\/\w+|agent\/bundleCache)\.ts$/.test(url)),

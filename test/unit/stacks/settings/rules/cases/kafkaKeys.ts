@@ -66,6 +66,23 @@ const copies = (change: SettingsInput["mirrorMaker"]): SettingsInput => ({
   mirrorMaker: { enabled: true, clusters: { dr: DR }, ...change },
 });
 
+/** The places at which a client is configured, each with the prefix of its keys and a stack that has such properties. */
+const CLIENT_PLACES: readonly (readonly [
+  at: (client: string) => string,
+  prefix: (client: string) => string,
+  settings: (client: string, config: Record<string, string>) => SettingsInput,
+])[] = [
+  [(client) => `clients.${client}`, () => "", (client, config) => ({ clients: { [client]: config } })],
+  [() => "connect.config", (client) => `${client}.`, (_, config) => ({ connect: { enabled: true, config } })],
+  [
+    () => "connect.connectors.lake.config",
+    (client) => `${client}.override.`,
+    (_, config) => ({
+      connect: { enabled: true, connectors: { lake: { class: "org.example.Sink", prefixes: ["shop."], config } } },
+    }),
+  ],
+];
+
 export const KAFKA_KEYS: CasesByRule = {
   "record-over-request": [
     {
@@ -93,6 +110,53 @@ export const KAFKA_KEYS: CasesByRule = {
     },
   ],
   "property-over-another": [
+    {
+      what: "a record that does not fit into a segment",
+      bad: topics({ films: { config: { "max.message.bytes": 30_000_000, "segment.bytes": 20_000_000 } } }),
+      good: topics({ films: { config: { "max.message.bytes": 30_000_000, "segment.bytes": 30_000_000 } } }),
+      at: 'topics.items.films.config["max.message.bytes"]',
+      says: "does not fit into a segment",
+    },
+    ...(
+      [
+        ["producer", { "max.request.size": 50_000_000 }, { "buffer.memory": 50_000_000 }, "buffer.memory (33554432)"],
+        [
+          "producer",
+          { "transaction.timeout.ms": 900_001 },
+          { "transaction.timeout.ms": 900_000 },
+          "brokers' transaction.max",
+        ],
+        [
+          "producer",
+          { "request.timeout.ms": 9_000, "delivery.timeout.ms": 9_000 },
+          { "linger.ms": 0 },
+          "plus linger.ms",
+        ],
+        ["consumer", { "session.timeout.ms": 4_000 }, { "session.timeout.ms": 6_000 }, "group.min.session.timeout.ms"],
+        ["consumer", { "heartbeat.interval.ms": 45_000 }, { "session.timeout.ms": 90_000 }, "below session.timeout.ms"],
+        [
+          "consumer",
+          { "session.timeout.ms": 9_000, "group.protocol": "consumer" },
+          { "group.protocol": "classic" },
+          "reject",
+        ],
+      ] as const
+    ).flatMap(([client, bad, change, says]) =>
+      CLIENT_PLACES.map(([at, prefix, settings]) => {
+        const prefixed = (config: object) =>
+          settings(
+            client,
+            Object.fromEntries(Object.entries(config).map(([key, value]) => [prefix(client) + key, value])),
+          );
+        return {
+          what: `${JSON.stringify(bad)} in ${at(client)}`,
+          bad: prefixed(bad),
+          good: prefixed({ ...bad, ...change }),
+          at: `${at(client)}["${prefix(client)}${Object.keys(bad)[0] ?? ""}"]`,
+          says,
+        };
+      }),
+    ),
     {
       what: "a default session timeout above its maximum",
       bad: kafka({ config: { "group.consumer.session.timeout.ms": 90_000 } }),
@@ -164,8 +228,8 @@ export const KAFKA_KEYS: CasesByRule = {
   "unknown-broker-key": [
     {
       what: "a producer property",
-      bad: kafka({ config: { "max.request.size": 67_108_864 } }),
-      good: { clients: { producer: { "max.request.size": 67_108_864 } } },
+      bad: kafka({ config: { "max.request.size": 16_777_216 } }),
+      good: { clients: { producer: { "max.request.size": 16_777_216 } } },
       at: 'kafka.config["max.request.size"]',
       says: "move it to clients.producer, because it is a producer property",
     },

@@ -44,6 +44,15 @@ export const PRODUCTION: CasesByRule = {
       says: "planned removal",
     },
   ],
+  "maintenance-window-swapped": [
+    {
+      what: "a window whose times are swapped",
+      bad: { maintenance: { windows: [{ days: ["Sat"], from: "05:00", to: "03:00" }] } },
+      good: { maintenance: { windows: [{ days: ["Sat"], from: "21:00", to: "05:00" }] } },
+      at: "maintenance.windows[0]",
+      says: "open for 22 hours",
+    },
+  ],
   "maintenance-window-too-rare": [
     {
       what: "a weekly window with certificates that are renewed a week before they expire",

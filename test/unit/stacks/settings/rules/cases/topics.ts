@@ -138,6 +138,13 @@ export const TOPICS: CasesByRule = {
   ],
   "client-property-misspelt": [
     {
+      what: "a group config in clients.consumer",
+      bad: { clients: { consumer: { "share.auto.offset.reset": "earliest" } } },
+      good: { clients: { consumer: { "share.acknowledgement.mode": "explicit" } } },
+      at: 'clients.consumer["share.auto.offset.reset"]',
+      says: "it is a group config",
+    },
+    {
       what: "a consumer property in clients.producer",
       bad: { clients: { producer: { "max.poll.records": 100 } } },
       good: { clients: { consumer: { "max.poll.records": 100 } } },

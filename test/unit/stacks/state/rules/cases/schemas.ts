@@ -34,6 +34,19 @@ const pricedBy = (subject: string, old = [ID]): SettingsInput =>
       optional: record("Price", [ID, { ...amount("long"), default: 0 }]),
     },
   });
+const NEXT: Field = { name: "next", type: ["null", "Order"], default: null };
+const events = (...names: string[]): Field => ({ name: "event", type: names.map((name) => record(name, [])) });
+const decimal = (precision: number, scale: number): Field => ({
+  name: "amount",
+  type: { type: "bytes", logicalType: "decimal", precision, scale },
+});
+const time = (logicalType: string): Field => ({
+  name: "at",
+  type: ["null", { type: "long", logicalType }],
+  default: null,
+});
+const withLevel = (fields: readonly Field[], compatibility: Registry["compatibility"]): SettingsInput =>
+  order([], { schemas: { "orders-value": { schema: record("Order", fields), compatibility } } });
 const AT = "schemaRegistry.schemas.orders-value";
 
 export const SCHEMAS: ChangeCases = {
@@ -48,6 +61,30 @@ export const SCHEMAS: ChangeCases = {
     },
   ],
   "schema-incompatible": [
+    {
+      what: "a new field without a default in a recursive record",
+      from: order([NEXT]),
+      bad: order([NEXT, amount("long")]),
+      good: order([NEXT, { ...amount("long"), default: 0 }]),
+      at: AT,
+      says: "field amount is new and has no default",
+    },
+    {
+      what: "the removal of an event from a union, without advising an alias",
+      from: order([events("Opened", "Closed")]),
+      bad: order([events("Opened")]),
+      good: order([events("Closed", "Moved", "Opened")]),
+      at: AT,
+      says: "keep Closed in the union",
+    },
+    {
+      what: "a change that only the subject's own level forbids",
+      from: order([ID, amount("long")]),
+      bad: withLevel([ID], "FULL"),
+      good: order([ID]),
+      at: AT,
+      says: "not FULL compatible",
+    },
     {
       what: "a reference to a type that cannot read the previous type",
       from: pricedBy("old"),
@@ -112,6 +149,34 @@ export const SCHEMAS: ChangeCases = {
       good: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme", aliases: [".Price"] } }]),
       at: AT,
       says: 'add "aliases": [".Price"] next to its name',
+    },
+  ],
+  "schema-meaning-changed": [
+    {
+      what: "another scale of a decimal",
+      from: order([decimal(9, 2)]),
+      bad: order([decimal(9, 3)]),
+      good: order([decimal(12, 2)]),
+      at: AT,
+      says: "field amount changes from a decimal with precision 9 and scale 2 to a decimal with precision 9 and scale 3",
+    },
+    {
+      what: "another time unit in an optional field",
+      from: order([time("timestamp-millis")]),
+      bad: order([time("timestamp-micros")]),
+      good: order([time("timestamp-millis"), { ...time("timestamp-micros"), name: "micros" }]),
+      at: AT,
+      says: "from timestamp-millis to timestamp-micros",
+    },
+  ],
+  "schema-level-removed": [
+    {
+      what: "the removal of a subject's level, which the registry would keep",
+      from: withLevel([ID], "NONE"),
+      bad: order([ID]),
+      good: withLevel([ID], "BACKWARD"),
+      at: `${AT}.compatibility`,
+      says: "write compatibility: BACKWARD",
     },
   ],
   "schema-registry-exchanged": [

@@ -1,0 +1,193 @@
+/** Rules that compare what a connector's config uses with the ACLs and the cluster that the connector has. */
+
+import { type Acl, formatAcl } from "../../kafka/access/acl.ts";
+import { usesSasl } from "../../kafka/security/modes.ts";
+import { summarizeList } from "../../kafka/values/messageText.ts";
+import type { ComponentRule } from "../shared/componentContext.ts";
+import { memoize } from "../shared/memoize.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import { isStackAddress, routedInternalPrefixes } from "./config/debezium.ts";
+import { connectorAcls } from "./config/declared.ts";
+import { OLDER_ICEBERG_SINK } from "./config/iceberg.ts";
+import { listPatternMatches, matchesWholeName } from "./config/javaPatterns.ts";
+import { isDebeziumSource, isSink, TOPICS_REGEX_KEY } from "./config/role.ts";
+import { deriveWrittenTopics } from "./config/sourceTopics.ts";
+import { connectorKeyPath, connectorSettingPath, defineConnectorRule } from "./connectorRule.ts";
+import type { DeclaredConnector } from "./settings.ts";
+import type { ConnectSettingsView } from "./settingsView.ts";
+
+const presentTopics = memoize(({ items }: ConnectSettingsView["topics"]) =>
+  items.filter(({ state }) => state === "present").map(({ name }) => name),
+);
+const lowerCaseTopics = memoize(
+  (topics: ConnectSettingsView["topics"]) => new Set(presentTopics(topics).map((name) => name.toLowerCase())),
+);
+
+/** Returns a function that tells whether ACLs allow an operation on a name. */
+function indexGrants(
+  acls: readonly Acl[],
+  { operation, resource }: Pick<Acl, "operation" | "resource">,
+  normalize = (name: string) => name,
+) {
+  const grants = acls.filter((acl) => acl.resource === resource && [operation, "All"].includes(acl.operation));
+  const namesOf = (pattern: Acl["pattern"]) =>
+    grants.filter((acl) => acl.pattern === pattern).map(({ name }) => normalize(name));
+  const [literals, prefixes] = [new Set(namesOf("literal")), namesOf("prefixed")];
+  return (name: string): boolean =>
+    literals.has(normalize(name)) || literals.has("*") || prefixes.some((prefix) => normalize(name).startsWith(prefix));
+}
+
+function sourceFindings(name: string, connector: DeclaredConnector, stack: ConnectSettingsView): RuleFinding[] {
+  const acls = connectorAcls(name, connector, stack);
+  // Debezium ignores the case of its table lists, and the topics get the case of the tables.
+  const normalize = isDebeziumSource(connector.class) ? (topic: string) => topic.toLowerCase() : undefined;
+  const mayWrite = indexGrants(acls, { operation: "Write", resource: "topic" }, normalize);
+  const mayCreate = indexGrants(acls, { operation: "Create", resource: "topic" }, normalize);
+  const [writes, prefixes] = [connectorSettingPath(name, "writes"), connectorSettingPath(name, "prefixes")];
+  const readOnly = (connector.topics ?? []).filter((topic) => !mayWrite(topic));
+  if (readOnly.length > 0)
+    return [
+      {
+        message: `${name} is a source, but topics only allows it to read ${summarizeList(readOnly)}.`,
+        path: connectorSettingPath(name, "topics"),
+        found: summarizeList(readOnly),
+        expected: "the topics of a source in writes",
+        remedy: `list them in ${writes}`,
+      },
+    ];
+  const written = [
+    ...deriveWrittenTopics(connector),
+    ...routedInternalPrefixes(name, connector, stack).map((topic) => ({ ...topic, key: "transforms" })),
+  ];
+  return [...new Map(written.map((topic) => [topic.name, topic])).values()].flatMap(
+    ({ name: topic, isPrefix, key }) => {
+      const finding = (problem: string, remedy: string): RuleFinding[] => [
+        {
+          message: `${name} will write to ${topic}${isPrefix ? "*" : ""}, ${problem}, so its task would stop at the first such record.`,
+          path: connectorKeyPath(name, key),
+          found: `${topic}${isPrefix ? "*" : ""}`,
+          expected: "a declared topic that the connector may write to",
+          remedy,
+        },
+      ];
+      // If the names depend on the records, a user who declares some of them has chosen the topics that may occur.
+      if (isPrefix) {
+        const start = topic.toLowerCase();
+        const isChosen = (declared: string) => declared.toLowerCase().startsWith(start) && mayWrite(declared);
+        const createsOwnPrefix = connector.prefixes?.some((prefix) => prefix.startsWith(topic) && mayCreate(prefix));
+        if (mayCreate(topic) || createsOwnPrefix || presentTopics(stack.topics).some(isChosen)) return [];
+        return mayWrite(topic)
+          ? finding("which no declared topic matches", "declare these topics in topics.items")
+          : finding(
+              "which writes does not cover",
+              `declare these topics in topics.items, and add ${topic} to ${prefixes}`,
+            );
+      }
+      const exists = lowerCaseTopics(stack.topics).has(topic.toLowerCase()) || mayCreate(topic);
+      const steps = [
+        ...(exists ? [] : [`declare ${topic} in topics.items`]),
+        ...(mayWrite(topic) ? [] : [`add ${topic} to ${writes}`]),
+      ];
+      if (steps.length === 0) return [];
+      return finding(
+        mayWrite(topic) ? "which is not declared" : "for which it has no ACL",
+        steps.join(", and ") +
+          (normalize && !exists ? ", in the letter case that the database uses for the table" : ""),
+      );
+    },
+  );
+}
+
+/** A consumer does not fail on such topics. It never learns that they exist. */
+function unreadableTopicFindings(
+  name: string,
+  connector: DeclaredConnector,
+  stack: ConnectSettingsView,
+): RuleFinding[] {
+  const pattern = connector.config?.[TOPICS_REGEX_KEY]?.trim();
+  if (pattern === undefined) return [];
+  const mayRead = indexGrants(connectorAcls(name, connector, stack), { operation: "Read", resource: "topic" });
+  const missing = presentTopics(stack.topics).filter(
+    (topic) => !mayRead(topic) && matchesWholeName(pattern, topic) === true,
+  );
+  const hasNoStart = listPatternMatches(pattern).some(({ name: start }) => start === "");
+  const listsTopics = [connector.topics, connector.prefixes, connector.acls].some((list = []) => list.length > 0);
+  if (missing.length === 0 && (!hasNoStart || listsTopics)) return [];
+  const skipped = missing.length > 0 ? summarizeList(missing) : "the topics that match its pattern";
+  return [
+    {
+      message: `${name} has no ACL for ${skipped}, so it may leave them out without an error.`,
+      path: connectorKeyPath(name, TOPICS_REGEX_KEY),
+      found: pattern,
+      expected: "a pattern that starts with the prefix of its topics",
+      remedy: `list the topics in ${connectorSettingPath(name, "topics")}, or their prefixes in ${connectorSettingPath(name, "prefixes")}`,
+    },
+  ];
+}
+
+function olderIcebergFindings(name: string, connector: DeclaredConnector, stack: ConnectSettingsView): RuleFinding[] {
+  if (connector.class !== OLDER_ICEBERG_SINK.className) return [];
+  const { controlTopic, acls: needed, successor } = OLDER_ICEBERG_SINK;
+  const acls = connectorAcls(name, connector, stack);
+  const missing = needed.filter((acl) => !indexGrants(acls, acl)(acl.name));
+  const entries = missing.map(
+    ({ operation, resource, name: target, pattern }) =>
+      `{ operations: [${operation}], resource: ${resource}, name: ${target}, pattern: ${pattern} }`,
+  );
+  const steps = [
+    ...(presentTopics(stack.topics).includes(controlTopic) ? [] : [`declare ${controlTopic} in topics.items`]),
+    ...(missing.length > 0 ? [`add ${entries.join(", ")} to ${connectorSettingPath(name, "acls")}`] : []),
+  ];
+  if (steps.length === 0) return [];
+  return [
+    {
+      message: `The platform creates neither the control topic ${controlTopic} nor ACLs for this older Iceberg sink, so ${name} would commit no data.`,
+      path: connectorSettingPath(name, "class"),
+      found: connector.class,
+      expected: `the topic ${controlTopic}, and the ACLs ${needed.map(formatAcl).join(", ")}`,
+      remedy: `${steps.join(", and ")}; or use the class ${successor}`,
+    },
+  ];
+}
+
+/** Matches the addresses of the clients that plugins create for their own topics. */
+const OWN_CLIENT_ADDRESS_KEY =
+  /^(?:schema\.history\.internal|database\.history|signal|confluent\.topic|reporter|iceberg\.kafka)\.(?:.+\.)?bootstrap\.servers$/;
+
+export const CONNECTOR_ACCESS_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
+  defineConnectorRule(
+    "warning",
+    {
+      id: "connector-topic-not-allowed",
+      summary:
+        "A connector should have an ACL for each topic that follows from its config, such as its tables and its routing transforms.",
+    },
+    (name, connector, stack) => {
+      if (!usesSasl(stack)) return [];
+      return isSink(connector)
+        ? [...unreadableTopicFindings(name, connector, stack), ...olderIcebergFindings(name, connector, stack)]
+        : sourceFindings(name, connector, stack);
+    },
+  ),
+  defineConnectorRule(
+    "warning",
+    {
+      id: "connector-uses-other-cluster",
+      summary:
+        "A connector should keep its own topics, such as its schema history, in this stack. Otherwise it cannot restart once the other cluster is gone.",
+    },
+    (name, { config = {} }, stack) =>
+      Object.entries(config)
+        .filter(
+          ([key, value]) => OWN_CLIENT_ADDRESS_KEY.test(key) && !value.includes("${") && !isStackAddress(value, stack),
+        )
+        .map(([key, value]) => ({
+          path: connectorKeyPath(name, key),
+          found: `${value}, which is another Kafka cluster`,
+          expected: "the brokers of this stack",
+          remedy: /^(?:schema\.history|signal)\./.test(key)
+            ? "copy the topic into this stack if the connector has run before, and then remove this key, so that the platform sets it"
+            : `write the address of the Service ${stack.names.bootstrap}`,
+        })),
+  ),
+];
