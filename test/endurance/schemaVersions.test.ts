@@ -3,12 +3,16 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import type { SettingsInput } from "../../components/schema.ts";
 import { REGISTRY_KEY_FILE, REGISTRY_KEY_SECRET } from "../../components/shared/services.ts";
 import { downloadMavenJars } from "../../local/build/maven.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { projectPath } from "../support/paths.ts";
 import { withClusterNames } from "../support/processes/programs.ts";
@@ -17,6 +21,7 @@ import { INVALID_AVRO, VALID_AVRO } from "../support/schemas/avroSamples.ts";
 type Schemas = NonNullable<NonNullable<SettingsInput["schemaRegistry"]>["schemas"]>;
 
 const run = promisify(execFile);
+const PAGE = readFileSync(projectPath("docs/schema-registry.md"), "utf8");
 const TOPIC = "parcels";
 const PARCEL = {
   type: "record",
@@ -133,15 +138,20 @@ describe("the versions of declared schemas", function () {
       const jars = [
         ["io.apicurio", "apicurio-registry-avro-serde-kafka", "3.1.7"],
         ["org.apache.avro", "avro-compiler", "1.12.2"],
-        ["org.apache.flink", "flink-sql-avro-confluent-registry", "2.0.0"],
       ] as const;
       await downloadMavenJars(jars, folder, join(folder, "maven.log"));
-      const classPath = ["-cp", `${folder}/*:${folder}`];
+      // Flink's jar contains old copies of other libraries, so it comes last.
+      const flink = join(folder, "flink");
+      await downloadMavenJars(
+        [["org.apache.flink", "flink-sql-avro-confluent-registry", "2.0.0"]],
+        flink,
+        join(folder, "maven.log"),
+      );
+      const classPath = ["-cp", `${folder}/*:${folder}:${flink}/*`];
       const source = (name: string) => projectPath("test/support/java", name);
       await run("java", [...classPath, source("GenerateClasses.java"), JSON.stringify(PARCEL), folder]);
       await run("javac", [...classPath, "-d", folder, join(folder, "post/Parcel.java"), source("WriteParcel.java")]);
-      const [, manual = ""] =
-        /```properties\n([^`]+)/.exec(readFileSync(projectPath("docs/schema-registry.md"), "utf8")) ?? [];
+      const [, manual = ""] = /```properties\n([^`]+)/.exec(PAGE) ?? [];
       const properties = manual.replace("http://schema-registry.kafka.svc.cluster.local:8081", url());
       const args = ["WriteParcel", platform.client.brokers.join(), url(), TOPIC, properties];
       const printed = await withClusterNames("java", [...classPath, ...args]);
@@ -152,6 +162,20 @@ describe("the versions of declared schemas", function () {
     } finally {
       rmSync(folder, { recursive: true });
     }
+  });
+
+  it("can be deleted with the command in the manual, and stay readable by their id", async () => {
+    const { id } = await newest("formula");
+    const [, commands = ""] = /```sh\n(key=[^]+?)```/.exec(PAGE) ?? [];
+    const script = commands
+      .replaceAll("-n kafka", `-n ${platform.stack.namespace}`)
+      .replace("user.events-value", "formula");
+    const PATH = `${dirname(findKubectl(cacheFolder()))}:${process.env["PATH"] ?? ""}`;
+    await run("bash", ["-c", script], {
+      env: { ...process.env, PATH, KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig },
+    });
+    await pollUntil("version 1 is the newest", 20, async () => (await newest("formula")).version === 1);
+    assert.match((await get(`/schemas/ids/${id}`)).schema, /note/);
   });
 
   it("are valid for the registry exactly if they are valid for check", async () => {
