@@ -3,16 +3,15 @@
  * stops connectors and changes their offsets, as docs/connector-offsets.md describes.
  */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { promisify } from "node:util";
 import type { V1Secret } from "@kubernetes/client-node";
 import { CONNECT_APP } from "../../components/connect/connectors.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
+import { withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
@@ -50,8 +49,8 @@ describe("connectors with routers, their own clients and changed offsets", funct
       const { output } = await platform.pods.exec((await worker())?.metadata?.name ?? "", ["cat", `/tmp/${sink}.txt`]);
       return output.trim().split("\n").length === count;
     });
-  const records = async (topic: string) =>
-    readTopic(await platform.login("kafka-admin", platform.stack.namespace), topic, "read_committed");
+  const admin = () => platform.login("kafka-admin", platform.stack.namespace);
+  const records = async (topic: string) => readTopic(await admin(), topic, "read_committed");
   const command = (name: string, ...args: string[]) =>
     runCommandInProcess("connector", [
       name,
@@ -75,7 +74,7 @@ describe("connectors with routers, their own clients and changed offsets", funct
     platform = await PlatformUnderTest.open("connector-offsets", {
       preset: "none",
       controllers: { mode: "combined" },
-      kafka: { replicas: 1 },
+      kafka: { replicas: 1, storage: { data: "7Gi" } },
       security: { mode: "scram" },
       verify: { enabled: false },
       users: { items: { reader: { roles: [{ role: "consumer", topics: [ORDERS] }] } } },
@@ -150,11 +149,11 @@ describe("connectors with routers, their own clients and changed offsets", funct
 
   it("read a pattern of topics with group.protocol=consumer", async () => {
     await untilLines("audit", 7);
-    const { kubeconfig } = embeddedClusterPaths(cacheFolder());
-    const args = ["exec", platform.stack.configFile, "--kubeconfig", kubeconfig, "--", "kafka-groups.sh", "--list"];
-    const { stdout } = await promisify(execFile)(process.execPath, ["deploy/command.mjs", ...args]);
-    assert.match(stdout, /^connect-audit +Consumer/m);
-    assert.match(stdout, new RegExp(`^${GROUP} +Classic`, "m"));
+    const groups = await withAdmin(await admin(), (client) => client.listGroups());
+    assert.deepEqual(
+      ["connect-audit", GROUP].map((group) => groups.get(group)?.groupType.toLowerCase()),
+      ["consumer", "classic"],
+    );
   });
 
   it("cannot override their brokers through the REST API", async () => {
