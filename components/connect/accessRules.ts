@@ -37,13 +37,56 @@ function indexGrants(
     literals.has(normalize(name)) || literals.has("*") || prefixes.some((prefix) => normalize(name).startsWith(prefix));
 }
 
+interface SourceAccess {
+  readonly name: string;
+  readonly connector: DeclaredConnector;
+  readonly topics: ConnectSettingsView["topics"];
+  readonly mayWrite: (topic: string) => boolean;
+  readonly mayCreate: (topic: string) => boolean;
+}
+
+/** Why a source cannot write to a topic. `problem` continues the sentence "… will write to the topic, …". */
+interface WriteProblem {
+  readonly problem: string;
+  readonly remedy: string;
+}
+
+function checkTopic(
+  topic: string,
+  { name, connector, topics, mayWrite, mayCreate }: SourceAccess,
+): WriteProblem | undefined {
+  const addToWrites = `add ${topic} to ${connectorSettingPath(name, "writes")}`;
+  const problem = mayWrite(topic) ? "which is not declared" : "for which it has no ACL";
+  if (lowerCaseTopics(topics).has(topic.toLowerCase()) || mayCreate(topic))
+    return mayWrite(topic) ? undefined : { problem, remedy: addToWrites };
+  const steps = [`declare ${topic} in topics.items`, ...(mayWrite(topic) ? [] : [addToWrites])];
+  const spelling = isDebeziumSource(connector.class) ? ", in the letter case that the database uses for the table" : "";
+  return { problem, remedy: steps.join(", and ") + spelling };
+}
+
+/** If the names depend on the records, a user who declares some of them has chosen the topics that may occur. */
+function checkPrefix(
+  prefix: string,
+  { name, connector, topics, mayWrite, mayCreate }: SourceAccess,
+): WriteProblem | undefined {
+  const matches = (topic: string): boolean => topic.toLowerCase().startsWith(prefix.toLowerCase());
+  const canCreateSome = [prefix, ...(connector.prefixes ?? [])].some((start) => matches(start) && mayCreate(start));
+  if (canCreateSome || presentTopics(topics).some((topic) => matches(topic) && mayWrite(topic))) return undefined;
+  const declare = "declare these topics in topics.items";
+  return mayWrite(prefix)
+    ? { problem: "which no declared topic matches", remedy: declare }
+    : {
+        problem: "which writes does not cover",
+        remedy: `${declare}, and add ${prefix} to ${connectorSettingPath(name, "prefixes")}`,
+      };
+}
+
 function sourceFindings(name: string, connector: DeclaredConnector, stack: ConnectSettingsView): RuleFinding[] {
   const acls = connectorAcls(name, connector, stack);
   // Debezium ignores the case of its table lists, and the topics get the case of the tables.
   const normalize = isDebeziumSource(connector.class) ? (topic: string) => topic.toLowerCase() : undefined;
   const mayWrite = indexGrants(acls, { operation: "Write", resource: "topic" }, normalize);
   const mayCreate = indexGrants(acls, { operation: "Create", resource: "topic" }, normalize);
-  const [writes, prefixes] = [connectorSettingPath(name, "writes"), connectorSettingPath(name, "prefixes")];
   const readOnly = (connector.topics ?? []).filter((topic) => !mayWrite(topic));
   if (readOnly.length > 0)
     return [
@@ -52,50 +95,26 @@ function sourceFindings(name: string, connector: DeclaredConnector, stack: Conne
         path: connectorSettingPath(name, "topics"),
         found: summarizeList(readOnly),
         expected: "the topics of a source in writes",
-        remedy: `list them in ${writes}`,
+        remedy: `list them in ${connectorSettingPath(name, "writes")}`,
       },
     ];
+  const access = { name, connector, topics: stack.topics, mayWrite, mayCreate };
   const written = [
     ...deriveWrittenTopics(connector),
     ...routedInternalPrefixes(name, connector, stack).map((topic) => ({ ...topic, key: "transforms" })),
   ];
-  return [...new Map(written.map((topic) => [topic.name, topic])).values()].flatMap(
-    ({ name: topic, isPrefix, key }) => {
-      const finding = (problem: string, remedy: string): RuleFinding[] => [
-        {
-          message: `${name} will write to ${topic}${isPrefix ? "*" : ""}, ${problem}, so its task would stop at the first such record.`,
-          path: connectorKeyPath(name, key),
-          found: `${topic}${isPrefix ? "*" : ""}`,
-          expected: "a declared topic that the connector may write to",
-          remedy,
-        },
-      ];
-      // If the names depend on the records, a user who declares some of them has chosen the topics that may occur.
-      if (isPrefix) {
-        const start = topic.toLowerCase();
-        const isChosen = (declared: string) => declared.toLowerCase().startsWith(start) && mayWrite(declared);
-        const createsOwnPrefix = connector.prefixes?.some((prefix) => prefix.startsWith(topic) && mayCreate(prefix));
-        if (mayCreate(topic) || createsOwnPrefix || presentTopics(stack.topics).some(isChosen)) return [];
-        return mayWrite(topic)
-          ? finding("which no declared topic matches", "declare these topics in topics.items")
-          : finding(
-              "which writes does not cover",
-              `declare these topics in topics.items, and add ${topic} to ${prefixes}`,
-            );
-      }
-      const exists = lowerCaseTopics(stack.topics).has(topic.toLowerCase()) || mayCreate(topic);
-      const steps = [
-        ...(exists ? [] : [`declare ${topic} in topics.items`]),
-        ...(mayWrite(topic) ? [] : [`add ${topic} to ${writes}`]),
-      ];
-      if (steps.length === 0) return [];
-      return finding(
-        mayWrite(topic) ? "which is not declared" : "for which it has no ACL",
-        steps.join(", and ") +
-          (normalize && !exists ? ", in the letter case that the database uses for the table" : ""),
-      );
-    },
-  );
+  const unique = new Map(written.map((topic) => [topic.isPrefix ? `${topic.name}*` : topic.name, topic]));
+  return [...unique].flatMap(([found, { name: topic, isPrefix, key }]) => {
+    const result = (isPrefix ? checkPrefix : checkTopic)(topic, access);
+    if (result === undefined) return [];
+    return {
+      message: `${name} will write to ${found}, ${result.problem}, so its task would stop at the first such record.`,
+      path: connectorKeyPath(name, key),
+      found,
+      expected: "a declared topic that the connector may write to",
+      remedy: result.remedy,
+    };
+  });
 }
 
 /** A consumer does not fail on such topics. It never learns that they exist. */

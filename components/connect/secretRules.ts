@@ -1,4 +1,4 @@
-/** Rules for the passwords and references in a connector's config. They guess from a value's text, so all can be overridden. */
+/** Rules for the passwords and references in a connector's config. They guess from text, so they can be overridden. */
 
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { exposesSecret, isLikelySecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
@@ -57,7 +57,7 @@ export function hasPlainSecret(key: string, value: string): boolean {
   return exposesSecret("", masked) || (hasPlainText && exposesSecret(key, "text"));
 }
 
-/** Returns the placeholders that are no references, but seem to be meant as such. Plugins have their own, such as `${topic}`. */
+/** Returns the placeholders that seem to be meant as references. Plugins have their own, such as `${topic}`. */
 function findMalformedReferences({ key, value, secrets }: ConfigEntry): string[] {
   const holdsSecret = exposesSecret(key, "text") || isLikelySecret(key, "text");
   return [...value.matchAll(PLACEHOLDER)]

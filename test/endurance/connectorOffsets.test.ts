@@ -149,7 +149,7 @@ describe("connectors with routers, their own clients and changed offsets", funct
 
   it("read a pattern of topics with group.protocol=consumer", async () => {
     await untilLines("audit", 7);
-    const groups = await withAdmin(await admin(), (client) => client.listGroups());
+    const groups = await withAdmin(await admin(), (client) => client.listGroups({ types: ["classic", "consumer"] }));
     assert.deepEqual(
       ["connect-audit", GROUP].map((group) => groups.get(group)?.groupType.toLowerCase()),
       ["consumer", "classic"],

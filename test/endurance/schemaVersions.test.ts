@@ -153,7 +153,14 @@ describe("the versions of declared schemas", function () {
       await run("javac", [...classPath, "-d", folder, join(folder, "post/Parcel.java"), source("WriteParcel.java")]);
       const [, manual = ""] = /```properties\n([^`]+)/.exec(PAGE) ?? [];
       const properties = manual.replace("http://schema-registry.kafka.svc.cluster.local:8081", url());
-      const args = ["WriteParcel", platform.client.brokers.join(), url(), TOPIC, properties];
+      const args = [
+        "-Dorg.apache.avro.SERIALIZABLE_PACKAGES=post",
+        "WriteParcel",
+        platform.client.brokers.join(),
+        url(),
+        TOPIC,
+        properties,
+      ];
       const printed = await withClusterNames("java", [...classPath, ...args]);
       const { id } = await newest(`${TOPIC}-value`);
       assert.equal(Number(printed), id);

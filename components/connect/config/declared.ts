@@ -103,17 +103,14 @@ export function buildConnectorSpec(
 ): ConnectorSpec {
   const { config = {}, secrets = {}, state = "running", autoRestart } = declared;
   const subscription = subscriptionConfig(declared);
+  const toFileReference = (text: string, secret: string, file: string): string => {
+    const folder = `${CONNECT_WORKER_PATHS.logins}/${secretFolder(name, secret)}`;
+    // Other text of this form belongs to the plugin.
+    return Object.hasOwn(secrets, secret) ? secretFileReference(file, { ...KAFKA_NODE_PATHS, secrets: folder }) : text;
+  };
   const resolved = Object.entries(config).map(([key, value]) => [
     key,
-    value.replace(SECRET_REFERENCE, (text, secret: string, file: string) =>
-      // Other text of this form belongs to the plugin.
-      !Object.hasOwn(secrets, secret)
-        ? text
-        : secretFileReference(file, {
-            ...KAFKA_NODE_PATHS,
-            secrets: `${CONNECT_WORKER_PATHS.logins}/${secretFolder(name, secret)}`,
-          }),
-    ),
+    value.replace(SECRET_REFERENCE, toFileReference),
   ]);
   return {
     name,

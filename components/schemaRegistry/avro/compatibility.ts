@@ -49,7 +49,7 @@ export function findAvroIncompatibilities(
   return compareVersions(typeOf(before), typeOf(after), level).flatMap(({ incompatibilities }) => incompatibilities);
 }
 
-/** Returns the fields whose stored values stand for something else in the new version. Avro and the registries allow that. */
+/** Returns the fields whose stored values mean something else in the new version, which the registries allow. */
 export function findChangedMeanings(
   before: AvroSchema,
   after: AvroSchema,

@@ -1,6 +1,7 @@
 /**
- * Implements the command that makes each declared schema the newest version of its subject. The schemas are checked first, so that nothing changes if one of them
- * is incompatible. Those that cannot be checked in advance are registered before the others.
+ * Implements the command that makes each declared schema the newest version of its subject. The schemas are checked
+ * first, so that nothing changes if one of them is incompatible. Those that cannot be checked in advance are registered
+ * before the others.
  */
 
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";

@@ -30,8 +30,8 @@ export interface SchemaDeclaration {
 }
 
 /**
- * The text of an Avro schema without references or its own level, or the JSON text of a {@link SchemaDeclaration}. It is always a string,
- * because released programs read the schemas in the settings as strings.
+ * The text of an Avro schema without references or its own level, or the JSON text of a {@link SchemaDeclaration}.
+ * It is always a string, because released programs read the schemas in the settings as strings.
  */
 export type DeclaredSchema = string;
 /** The declared schemas, keyed by subject. */
