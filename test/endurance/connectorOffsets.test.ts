@@ -151,7 +151,7 @@ describe("connectors with routers, their own clients and changed offsets", funct
     await untilLines("audit", 7);
     const groups = await withAdmin(await admin(), (client) => client.listGroups({ types: ["classic", "consumer"] }));
     assert.deepEqual(
-      ["connect-audit", GROUP].map((group) => groups.get(group)?.groupType.toLowerCase()),
+      ["connect-audit", GROUP].map((group) => groups.get(group)?.groupType?.toLowerCase()),
       ["consumer", "classic"],
     );
   });
