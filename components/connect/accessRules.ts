@@ -6,11 +6,11 @@ import { summarizeList } from "../../kafka/values/messageText.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { memoize } from "../shared/memoize.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
-import { isStackAddress, routedInternalPrefixes } from "./config/debezium.ts";
-import { connectorAcls } from "./config/declared.ts";
+import { debeziumAcls, isStackAddress, routedInternalPrefixes } from "./config/debezium.ts";
+import { connectorAcls, DEAD_LETTER_TOPIC_KEY, WORKER_TOPIC_PREFIX } from "./config/declared.ts";
 import { OLDER_ICEBERG_SINK } from "./config/iceberg.ts";
 import { listPatternMatches, matchesWholeName } from "./config/javaPatterns.ts";
-import { isDebeziumSource, isSink, TOPICS_REGEX_KEY } from "./config/role.ts";
+import { isDebeziumSource, isMirrorConnector, isSink, TOPICS_REGEX_KEY } from "./config/role.ts";
 import { deriveWrittenTopics } from "./config/sourceTopics.ts";
 import { connectorKeyPath, connectorSettingPath, defineConnectorRule } from "./connectorRule.ts";
 import type { DeclaredConnector } from "./settings.ts";
@@ -19,22 +19,17 @@ import type { ConnectSettingsView } from "./settingsView.ts";
 const presentTopics = memoize(({ items }: ConnectSettingsView["topics"]) =>
   items.filter(({ state }) => state === "present").map(({ name }) => name),
 );
-const lowerCaseTopics = memoize(
-  (topics: ConnectSettingsView["topics"]) => new Set(presentTopics(topics).map((name) => name.toLowerCase())),
-);
+const presentTopicSet = memoize((topics: ConnectSettingsView["topics"]) => new Set(presentTopics(topics)));
 
 /** Returns a function that tells whether ACLs allow an operation on a name. */
 function indexGrants(
   acls: readonly Acl[],
   { operation, resource }: Pick<Acl, "operation" | "resource">,
-  normalize = (name: string) => name,
-) {
+): (name: string) => boolean {
   const grants = acls.filter((acl) => acl.resource === resource && [operation, "All"].includes(acl.operation));
-  const namesOf = (pattern: Acl["pattern"]) =>
-    grants.filter((acl) => acl.pattern === pattern).map(({ name }) => normalize(name));
+  const namesOf = (pattern: Acl["pattern"]) => grants.filter((acl) => acl.pattern === pattern).map(({ name }) => name);
   const [literals, prefixes] = [new Set(namesOf("literal")), namesOf("prefixed")];
-  return (name: string): boolean =>
-    literals.has(normalize(name)) || literals.has("*") || prefixes.some((prefix) => normalize(name).startsWith(prefix));
+  return (name) => literals.has(name) || literals.has("*") || prefixes.some((prefix) => name.startsWith(prefix));
 }
 
 interface SourceAccess {
@@ -57,10 +52,12 @@ function checkTopic(
 ): WriteProblem | undefined {
   const addToWrites = `add ${topic} to ${connectorSettingPath(name, "writes")}`;
   const problem = mayWrite(topic) ? "which is not declared" : "for which it has no ACL";
-  if (lowerCaseTopics(topics).has(topic.toLowerCase()) || mayCreate(topic))
+  if (presentTopicSet(topics).has(topic) || mayCreate(topic))
     return mayWrite(topic) ? undefined : { problem, remedy: addToWrites };
   const steps = [`declare ${topic} in topics.items`, ...(mayWrite(topic) ? [] : [addToWrites])];
-  const spelling = isDebeziumSource(connector.class) ? ", in the letter case that the database uses for the table" : "";
+  const spelling = isDebeziumSource(connector.class)
+    ? "; if the database spells the table in another case, correct the list of tables"
+    : "";
   return { problem, remedy: steps.join(", and ") + spelling };
 }
 
@@ -69,7 +66,7 @@ function checkPrefix(
   prefix: string,
   { name, connector, topics, mayWrite, mayCreate }: SourceAccess,
 ): WriteProblem | undefined {
-  const matches = (topic: string): boolean => topic.toLowerCase().startsWith(prefix.toLowerCase());
+  const matches = (topic: string): boolean => topic.startsWith(prefix);
   const canCreateSome = [prefix, ...(connector.prefixes ?? [])].some((start) => matches(start) && mayCreate(start));
   if (canCreateSome || presentTopics(topics).some((topic) => matches(topic) && mayWrite(topic))) return undefined;
   const declare = "declare these topics in topics.items";
@@ -83,10 +80,8 @@ function checkPrefix(
 
 function sourceFindings(name: string, connector: DeclaredConnector, stack: ConnectSettingsView): RuleFinding[] {
   const acls = connectorAcls(name, connector, stack);
-  // Debezium ignores the case of its table lists, and the topics get the case of the tables.
-  const normalize = isDebeziumSource(connector.class) ? (topic: string) => topic.toLowerCase() : undefined;
-  const mayWrite = indexGrants(acls, { operation: "Write", resource: "topic" }, normalize);
-  const mayCreate = indexGrants(acls, { operation: "Create", resource: "topic" }, normalize);
+  const mayWrite = indexGrants(acls, { operation: "Write", resource: "topic" });
+  const mayCreate = indexGrants(acls, { operation: "Create", resource: "topic" });
   const readOnly = (connector.topics ?? []).filter((topic) => !mayWrite(topic));
   if (readOnly.length > 0)
     return [
@@ -95,7 +90,7 @@ function sourceFindings(name: string, connector: DeclaredConnector, stack: Conne
         path: connectorSettingPath(name, "topics"),
         found: summarizeList(readOnly),
         expected: "the topics of a source in writes",
-        remedy: `list them in ${connectorSettingPath(name, "writes")}`,
+        remedy: `list them in ${connectorSettingPath(name, "writes")}; keep topics only if the plugin reads that key, as Camel's sources do`,
       },
     ];
   const access = { name, connector, topics: stack.topics, mayWrite, mayCreate };
@@ -117,17 +112,26 @@ function sourceFindings(name: string, connector: DeclaredConnector, stack: Conne
   });
 }
 
-/** A consumer does not fail on such topics. It never learns that they exist. */
+/** Returns the topics that the workers' user can see. A pattern never includes the workers' own topics. */
+const topicsForPatterns = memoize((stack: ConnectSettingsView): string[] => {
+  const internal = Object.entries(stack.connect.connectors)
+    .flatMap(([name, connector]) => debeziumAcls(name, connector, stack))
+    .filter(({ resource, name }) => resource === "topic" && !name.startsWith(WORKER_TOPIC_PREFIX));
+  return [...new Set([...presentTopics(stack.topics), ...internal.map(({ name }) => name)])];
+});
+
+/** A sink fails on a topic that another connector writes, and never learns that the other topics exist. */
 function unreadableTopicFindings(
   name: string,
   connector: DeclaredConnector,
   stack: ConnectSettingsView,
 ): RuleFinding[] {
-  const pattern = connector.config?.[TOPICS_REGEX_KEY]?.trim();
+  const { config = {} } = connector;
+  const pattern = config[TOPICS_REGEX_KEY]?.trim();
   if (pattern === undefined) return [];
   const mayRead = indexGrants(connectorAcls(name, connector, stack), { operation: "Read", resource: "topic" });
-  const missing = presentTopics(stack.topics).filter(
-    (topic) => !mayRead(topic) && matchesWholeName(pattern, topic) === true,
+  const missing = topicsForPatterns(stack).filter(
+    (topic) => !mayRead(topic) && topic !== config[DEAD_LETTER_TOPIC_KEY] && matchesWholeName(pattern, topic) === true,
   );
   const hasNoStart = listPatternMatches(pattern).some(({ name: start }) => start === "");
   const listsTopics = [connector.topics, connector.prefixes, connector.acls].some((list = []) => list.length > 0);
@@ -135,11 +139,11 @@ function unreadableTopicFindings(
   const skipped = missing.length > 0 ? summarizeList(missing) : "the topics that match its pattern";
   return [
     {
-      message: `${name} has no ACL for ${skipped}, so it may leave them out without an error.`,
+      message: `${name} has no ACL for ${skipped}, so it would either fail or leave them out.`,
       path: connectorKeyPath(name, TOPICS_REGEX_KEY),
       found: pattern,
       expected: "a pattern that starts with the prefix of its topics",
-      remedy: `list the topics in ${connectorSettingPath(name, "topics")}, or their prefixes in ${connectorSettingPath(name, "prefixes")}`,
+      remedy: `start the pattern with the prefix of its topics, or list their prefixes in ${connectorSettingPath(name, "prefixes")}`,
     },
   ];
 }
@@ -182,7 +186,7 @@ export const CONNECTOR_ACCESS_RULES: readonly ComponentRule<ConnectSettingsView>
         "A connector should have an ACL for each topic that follows from its config, such as its tables and its routing transforms.",
     },
     (name, connector, stack) => {
-      if (!usesSasl(stack)) return [];
+      if (!usesSasl(stack) || isMirrorConnector(connector.class)) return [];
       return isSink(connector)
         ? [...unreadableTopicFindings(name, connector, stack), ...olderIcebergFindings(name, connector, stack)]
         : sourceFindings(name, connector, stack);

@@ -7,7 +7,7 @@ import { OVERRIDABLE_CLIENT_KEYS } from "./config/clientOverrides.ts";
 import { workerConverterProperties } from "./config/converters.ts";
 import { DEAD_LETTER_TOPIC_KEY } from "./config/declared.ts";
 import { splitList } from "./config/javaPatterns.ts";
-import { isSink } from "./config/role.ts";
+import { isMirrorConnector, isSink } from "./config/role.ts";
 import { connectorKeyPath, defineConnectorRule } from "./connectorRule.ts";
 import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
@@ -53,7 +53,7 @@ const unlistedAliases = ({ config, set }: CheckedConnector): IgnoredKey[] =>
     return [...keysByAlias].map(([alias, key]) => ({
       key,
       why: `${alias} is not in ${list}`,
-      remedy: `${set(list, [...listed, alias].join(","))}, or remove the keys of ${alias}`,
+      remedy: `${set(list, [...listed, ...keysByAlias.keys()].join(","))}, or remove the keys of ${alias}`,
       ...(list === "transforms" && { affectsRecords: true }),
     }));
   });
@@ -72,13 +72,13 @@ function unusedPredicates({ config, set }: CheckedConnector): IgnoredKey[] {
     }));
 }
 
-const singularKeys = ({ config }: CheckedConnector): IgnoredKey[] =>
+const misspeltPrefixes = ({ config }: CheckedConnector): IgnoredKey[] =>
   Object.entries(config)
-    .filter(([key, value]) => /^(?:transform|predicate)\..+\.type$/.test(key) && value.includes("."))
+    .filter(([key, value]) => /^(?:transform|transformations?|predicate)\..+\.type$/.test(key) && value.includes("."))
     .map(([key]) => ({
       key,
-      why: "its name starts with a singular",
-      remedy: `write ${key.replace(".", "s.")}, and do the same for the related keys`,
+      why: "it reads only keys that start with transforms or predicates",
+      remedy: `write ${key.replace(/^(transform|predicate)\w*/, "$1s")}, and do the same for the related keys`,
       affectsRecords: true,
     }));
 
@@ -109,11 +109,10 @@ const UNAMBIGUOUS_CLIENT_KEY =
   /^(?:auto\.offset\.reset|buffer\.memory|compression\.type|fetch\.|group\.|isolation\.level|max\.(?:partition|poll|request)\.|partition\.assignment\.)/;
 
 function unprefixedClientKeys({ connector, config }: CheckedConnector): IgnoredKey[] {
-  // MirrorMaker's connectors create their own clients, and read these keys themselves.
-  if (connector.class.includes(".connect.mirror.")) return [];
+  if (isMirrorConnector(connector.class)) return [];
   const ownClient = isSink(connector) ? "consumer" : "producer";
   return Object.keys(config).flatMap((key) => {
-    const [, prefix, property = key] = /^(producer|consumer)\.(.+)$/.exec(key) ?? [];
+    const [, prefix, property = key] = /^(producer|consumer)\.(?:overrides\.)?(.+)$/.exec(key) ?? [];
     const isClientKey =
       (prefix ?? ownClient) === ownClient &&
       (prefix !== undefined || UNAMBIGUOUS_CLIENT_KEY.test(key)) &&
@@ -134,7 +133,7 @@ const deadLettersOfSource = ({ connector, config }: CheckedConnector): IgnoredKe
 const CHECKS = [
   unlistedAliases,
   unusedPredicates,
-  singularKeys,
+  misspeltPrefixes,
   settingsWithoutConverter,
   unprefixedClientKeys,
   deadLettersOfSource,

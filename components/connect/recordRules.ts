@@ -18,7 +18,8 @@ import {
   STRING_CONVERTER,
 } from "./config/converters.ts";
 import { schemaHistoryTopic } from "./config/debezium.ts";
-import { isDebeziumSource, TOPICS_REGEX_KEY } from "./config/role.ts";
+import { matchesWholeName } from "./config/javaPatterns.ts";
+import { isDebeziumSource, isSink, TOPICS_REGEX_KEY } from "./config/role.ts";
 import { connectorSettingPath, defineConnectorRule } from "./connectorRule.ts";
 import type { DeclaredConnector } from "./settings.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
@@ -103,19 +104,31 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
       summary:
         "A connector should list the topics that it reads or writes, so that it gets the right ACLs and the topics are created first.",
     },
-    (name, { class: className, topics = [], writes = [], prefixes = [], config = {} }) =>
-      topics.length + writes.length + prefixes.length > 0 || TOPICS_REGEX_KEY in config
-        ? []
-        : [
-            {
-              path: connectorSettingPath(name, "writes"),
-              found: "neither writes nor topics",
-              expected: isDebeziumSource(className)
-                ? "a topic for each table"
-                : "writes for a source, or topics for a sink",
-              remedy: `declare the topics in topics.items, and set ${connectorSettingPath(name, "writes")}=<topics>`,
-            },
-          ],
+    (name, connector, stack) => {
+      const { class: className, topics = [], writes = [], prefixes = [], config = {} } = connector;
+      const pattern = config[TOPICS_REGEX_KEY];
+      const path = connectorSettingPath(name, isSink(connector) ? "topics" : "writes");
+      const finding = (found: string, expected: string): RuleFinding[] => [
+        { path, found, expected, remedy: `declare the topics in topics.items, and set ${path}=<topics>` },
+      ];
+      if (!isSink(connector))
+        return topics.length + writes.length + prefixes.length > 0
+          ? []
+          : finding(
+              "neither writes nor topics",
+              isDebeziumSource(className) ? "a topic for each table" : "writes for a source, or topics for a sink",
+            );
+      const isRead = ({ name: topic }: { readonly name: string }): boolean =>
+        pattern === undefined
+          ? prefixes.some((prefix) => topic.startsWith(prefix))
+          : matchesWholeName(pattern, topic) !== false;
+      if (topics.length > 0 || stack.topics.items.some(isRead)) return [];
+      const subscription = pattern ?? prefixes.join(", ");
+      return finding(
+        subscription === "" ? "no topics" : `${subscription}, which no declared topic matches`,
+        "the topics that the sink reads",
+      );
+    },
   ),
   defineConnectorRule(
     "warning",

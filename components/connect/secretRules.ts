@@ -21,8 +21,12 @@ interface ConfigEntry {
 }
 
 const PLACEHOLDER = /\$\{[^${}]*\}/g;
+const VARIABLE_NAME = /^[A-Z][A-Z\d_]+$/;
+/** Matches the keys in which plugins and transforms define their own placeholders. */
+const TEMPLATE_KEY = /(?:format|replacement|template|expression)$/i;
 /** Matches the expressions of Camel's connectors that have the form of a reference. */
-const CAMEL_EXPRESSION = /\$\{(?:date|date-with-timezone|headers?|exchangeProperty|variable|bean):[^${}]*\}/g;
+const CAMEL_EXPRESSION =
+  /\$\{(?:date|date-with-timezone|headers?|exchangeProperty|variable|bean|file(?=:[a-z.]+\})):[^${}]*\}/g;
 
 const defineTextRule = (
   rule: { readonly id: string; readonly summary: string },
@@ -60,17 +64,21 @@ export function hasPlainSecret(key: string, value: string): boolean {
 /** Returns the placeholders that seem to be meant as references. Plugins have their own, such as `${topic}`. */
 function findMalformedReferences({ key, value, secrets }: ConfigEntry): string[] {
   const holdsSecret = exposesSecret(key, "text") || isLikelySecret(key, "text");
-  return [...value.matchAll(PLACEHOLDER)]
-    .filter(({ 0: text, index }) => {
-      const content = text.slice(2, -1);
-      if (/^[^:]+:.+/.test(content)) return false;
-      const followsPasswordOption = /(?:password|secret)\s*=\s*["']?$/i.test(
-        value.slice(Math.max(0, index - 20), index),
-      );
-      const namesSecret = /[./:]/.test(content) && Object.hasOwn(secrets, content.split(/[./:]/)[0] ?? "");
-      return holdsSecret || followsPasswordOption || namesSecret || /^[A-Z][A-Z\d_]+$/.test(content);
-    })
-    .map(([text]) => text);
+  const isTemplate = TEMPLATE_KEY.test(key);
+  const namesSecret = (content: string): boolean => Object.hasOwn(secrets, /^([\w-]+)[./:]/.exec(content)?.[1] ?? "");
+  const placeholders = [...value.matchAll(PLACEHOLDER)].filter(({ 0: text, index }) => {
+    const content = text.slice(2, -1);
+    // The other rules judge a complete reference.
+    if (/^[^:]+:.+/.test(content)) return namesSecret(content) && /\s/.test(content);
+    const followsPasswordOption = /(?:password|secret)\s*=\s*["']?$/i.test(value.slice(Math.max(0, index - 20), index));
+    return (
+      holdsSecret || followsPasswordOption || (!isTemplate && (namesSecret(content) || VARIABLE_NAME.test(content)))
+    );
+  });
+  // In the value of a secret, other text is reported as a plain password, and is never printed.
+  const [whole, unclosed, variable] = /^\$(?:\{([^${}]*)|(\w+))$/.exec(holdsSecret ? "" : value) ?? [];
+  const isIncomplete = namesSecret(unclosed ?? "") || VARIABLE_NAME.test(variable ?? "");
+  return [...placeholders.map(([text]) => text), ...(whole !== undefined && isIncomplete ? [whole] : [])];
 }
 
 export const CONNECTOR_SECRET_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
@@ -79,16 +87,19 @@ export const CONNECTOR_SECRET_RULES: readonly ComponentRule<ConnectSettingsView>
       id: "connector-secret-unknown",
       summary: "Every Secret that a connector's config refers to must be listed in the connector's `secrets`.",
     },
-    ({ name, value, secrets }) =>
-      referencedSecretNames(value)
-        .filter((secret) => !Object.hasOwn(secrets, secret))
+    (entry) =>
+      referencedSecretNames(entry.value)
+        // Other characters show that the text is a plugin's template.
+        .filter((secret) => /^[\w -]+$/.test(secret) && !Object.hasOwn(entry.secrets, secret))
         .map((secret) =>
           unknownReferenceFinding(
             "",
             secret,
-            createNameIndex(Object.keys(secrets)),
+            createNameIndex(Object.keys(entry.secrets)),
             "one of the connector's secrets",
-            `set ${connectorSettingPath(name, `secrets.${secret}`)}=<Secret>`,
+            /^[a-z\d-]+$/.test(secret)
+              ? `set ${connectorSettingPath(entry.name, `secrets.${secret}`)}=<Secret>`
+              : referenceRemedy(entry, undefined),
           ),
         ),
   ),

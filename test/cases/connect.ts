@@ -55,6 +55,10 @@ const SCRAM = { mode: "scram" } as const;
 /** A source in a stack with ACLs and further topics. */
 const secured = (change: Connector, ...topics: string[]): SettingsInput =>
   source(change, { security: SCRAM, topics: { items: Object.fromEntries(topics.map((topic) => [topic, {}])) } });
+const afterHeartbeats = (pattern: string): SettingsInput => {
+  const copy = { class: "org.example.Sink", prefixes: ["shop."], config: { "topics.regex": pattern } };
+  return source({ config: { "heartbeat.interval.ms": 1000 } }, { security: SCRAM, connect: { connectors: { copy } } });
+};
 const ANY_OVERRIDE = { config: { "connector.client.config.override.policy": "All" } };
 const TWO_TABLES = { "table.include.list": "public.orders, public.refunds" };
 const OUTBOX = {
@@ -356,9 +360,13 @@ const RULES: CasesByRule = {
         ["database.password", "${LEDGER_PASSWORD}", "${pg:password}"],
         ["database.password", "${password}", "${pg:password}"],
         ["database.hostname", "${LEDGER_HOST}", "${pg:host}"],
+        ["database.hostname", "$LEDGER_HOST", "${pg:host}"],
+        ["database.hostname", "${pg:host", "${pg:host}"],
+        ["database.password", "${pg: password}", "${pg:password}"],
+        ["collection.name.format", "${vault:names:table}", "${pg.table}_${TABLE}"],
         ["database.user", "${pg.user}", "${pg:user}"],
         ["connection.url", "jdbc:x://db/a?user=a&password=${pw}", "jdbc:x://db/${topic}?user=a&password=${pg:pw}"],
-        ["camel.sink.endpoint.fileName", "${vault:files:name}", "${date:now:yyyy-MM-dd}/${exchangeId}"],
+        ["camel.sink.endpoint.fileName", "${vault:files:name}", "${date:now:yyyy-MM-dd}/${file:name.noext}"],
       ] as const
     ).map(([key, bad, good]) => ({
       what: `${bad} in ${key}, which nothing resolves`,
@@ -488,6 +496,13 @@ const RULES: CasesByRule = {
       says: "no ACL for user.events",
     },
     {
+      what: "a pattern that also matches the heartbeats of a source, which the sink may not read",
+      bad: afterHeartbeats(".*shop.*"),
+      good: afterHeartbeats("shop.*"),
+      at: 'connect.connectors.copy.config["topics.regex"]',
+      says: "no ACL for __debezium-heartbeat.shop",
+    },
+    {
       what: "the older Iceberg sink without its control topic",
       bad: { ...sink({ class: OLDER_ICEBERG_SINK.className }), security: SCRAM },
       good: {
@@ -517,6 +532,13 @@ const RULES: CasesByRule = {
     },
   ],
   "connector-without-topics": [
+    {
+      what: "a sink whose prefix matches no topic",
+      bad: sink({ topics: [], prefixes: ["usr."] }),
+      good: sink({ topics: [], prefixes: ["user."] }),
+      at: "connect.connectors.copy.topics",
+      says: "which no declared topic matches",
+    },
     {
       what: "a source connector that lists no topics",
       bad: source({ writes: [] }),

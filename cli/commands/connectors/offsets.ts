@@ -88,10 +88,10 @@ const topicOf = ({ partition }: ConnectorOffset): string => String(partition["ka
 /** Connect accepts any partition and any offset, so the plan points out what the connector has never had. */
 export function planGivenOffsets(found: ConnectorOffsets, wanted: readonly ConnectorOffset[]): ResetPlan {
   const { group, offsets } = found;
-  if (group !== null) assertReadsTopics(found, wanted.map(topicOf));
   const current = new Map(offsets.map(({ partition, offset }) => [toSortedJson(partition), offset]));
   const oldOffset = ({ partition }: ConnectorOffset) => current.get(toSortedJson(partition)) ?? null;
   const changes = wanted.filter((entry) => toSortedJson(oldOffset(entry)) !== toSortedJson(entry.offset));
+  if (group !== null) assertReadsTopics(found, changes.map(topicOf));
   if (group !== null && changes.some(({ offset }) => offset === null))
     throw new OffsetResetRejectedError(
       "Found the offset null for a sink, expected a number in kafka_offset. To read a partition from its start, use --to earliest --topic <topic>:<partition>. Nothing was changed.",

@@ -68,7 +68,7 @@ export const connectorSecretFolders = (name: string, { secrets = {} }: DeclaredC
   Object.fromEntries(Object.entries(secrets).map(([secret, object]) => [secretFolder(name, secret), object]));
 
 /** The start of the names of the workers' own topics, such as their configs and the schema histories. */
-const WORKER_TOPIC_PREFIX = "kafka-connect-";
+export const WORKER_TOPIC_PREFIX = "kafka-connect-";
 
 const escapePattern = (text: string): string => text.replaceAll(/[^\w-]/g, "\\$&");
 

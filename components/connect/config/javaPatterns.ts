@@ -38,8 +38,8 @@ export function replaceFirst(name: string, pattern: string, replacement: string)
   return name.slice(0, match.index) + inserted + name.slice(match.index + match[0].length);
 }
 
-/** A dot without a backslash matches any character, but people write it for a dot. */
-const LITERAL = String.raw`(?:[\w.-]|\\[._-]|\[\.\])`;
+/** A dot without a backslash matches any character, but people write it for a dot. Oracle's schemas can contain `#`. */
+const LITERAL = String.raw`(?:[\w.#-]|\\[._-]|\[\.\])`;
 const LITERAL_START = new RegExp(`^(?:${LITERAL}(?![*?{])(?!(?<=[^\\\\]\\.|^\\.)\\+))*`);
 const FIRST_GROUP = new RegExp(String.raw`^(${LITERAL}*)\((?:\?:)?(?!\?)([^()]*)\)(?![*+?{])(.*)$`);
 /** Groups multiply the alternatives, so only the first few are expanded. */

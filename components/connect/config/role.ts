@@ -9,6 +9,10 @@ const DEBEZIUM_SOURCE = /^io\.debezium\.connector\.(?!jdbc\.)(?!.*Sink)/;
 
 export const isDebeziumSource = (className: string): boolean => DEBEZIUM_SOURCE.test(className);
 
+/** MirrorMaker's connectors read another cluster with their own clients, and give keys such as `topics` their own meaning. */
+export const isMirrorConnector = (className: string): boolean =>
+  /(?:^|\.)Mirror(?:Source|Checkpoint|Heartbeat)(?:Connector)?$/.test(className);
+
 /** Nearly all classes have their role in their name. For the others, it follows from what the connector subscribes to. */
 export function isSink({ class: className, topics = [], writes = [], config = {} }: DeclaredConnector): boolean {
   const shortName = className.slice(className.lastIndexOf(".") + 1);

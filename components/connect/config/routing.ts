@@ -1,26 +1,30 @@
 /** Works out the topics to which the transforms of a source connector send a record. */
 
-import { listPatternMatches, matchesWholeName, replaceFirst, splitList, type TopicMatch } from "./javaPatterns.ts";
+import { matchesWholeName, replaceFirst, splitList, type TopicMatch } from "./javaPatterns.ts";
 
 type Config = Readonly<Record<string, string>>;
 
 /** Returns the new topics of a record. The list is empty if they are unknown. */
 type Router = (topic: TopicMatch, setting: (key: string) => string | undefined) => TopicMatch[];
 
+/** A pattern that matches a prefix with one of these endings is assumed to be meant for all topics with that prefix. */
+const SAMPLE_ENDINGS = ["x", "0", "x.x"];
+
+function matchesTopic(pattern: string, { name, isPrefix }: TopicMatch): boolean | undefined {
+  const results = (isPrefix ? SAMPLE_ENDINGS : [""]).map((ending) => matchesWholeName(pattern, name + ending));
+  return results.includes(undefined) ? undefined : results.includes(true);
+}
+
 const regexRouter =
   (patternKey: string, replacementKey: string): Router =>
   (topic, setting) => {
     const [pattern = "", replacement = ""] = [setting(patternKey), setting(replacementKey)];
-    if (topic.isPrefix) {
-      // A router that can match such topics is assumed to be meant for all of them.
-      const canMatch = listPatternMatches(pattern).some(
-        ({ name }) => name.startsWith(topic.name) || topic.name.startsWith(name),
-      );
-      return canMatch ? templateStart(replacement) : [topic];
-    }
-    const matches = matchesWholeName(pattern, topic.name);
+    const matches = matchesTopic(pattern, topic);
     if (matches === undefined) return [];
-    return [matches ? { name: replaceFirst(topic.name, pattern, replacement), isPrefix: false } : topic];
+    if (!matches) return [topic];
+    return topic.isPrefix
+      ? templateStart(replacement)
+      : [{ name: replaceFirst(topic.name, pattern, replacement), isPrefix: false }];
   };
 
 /** Returns the start of a template, up to the first part that depends on the record. */
@@ -53,9 +57,7 @@ function appliesTo(topic: TopicMatch, alias: string, config: Config): boolean | 
   if (predicate === undefined) return true;
   const isByName = config[`predicates.${predicate}.type`]?.trim().endsWith("TopicNameMatches") === true;
   const pattern = config[`predicates.${predicate}.pattern`] ?? "";
-  // Some topics with the prefix match, and it is unknown whether any other exists.
-  if (isByName && topic.isPrefix) return true;
-  const matches = isByName ? matchesWholeName(pattern, topic.name) : undefined;
+  const matches = isByName ? matchesTopic(pattern, topic) : undefined;
   return matches === undefined
     ? undefined
     : matches !== /^\s*true\s*$/i.test(config[`transforms.${alias}.negate`] ?? "");

@@ -26,8 +26,14 @@ function debeziumTableTopics(className: string, prefix: string, config: Config):
     ? splitList(config["database.names"]).map((database) => [prefix, database])
     : [[prefix]];
   const tables = splitList(config[key]).flatMap((pattern) => listPatternMatches(pattern));
+  // The list ignores case, but a topic has the case of its table, which these databases store in capitals.
+  const spell = (name: string): string => (/\.(?:oracle|db2)\./.test(className) ? name.toUpperCase() : name);
   return starts.flatMap((start) =>
-    tables.map(({ name, isPrefix }) => ({ name: [...start, ...name.split(".")].join(delimiter), isPrefix, key })),
+    tables.map(({ name, isPrefix }) => ({
+      name: [...start, ...spell(name).split(".")].join(delimiter),
+      isPrefix,
+      key,
+    })),
   );
 }
 

@@ -186,7 +186,21 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
     key: /^(?:(?:connector)?configuration|config_(?:non)?sensitive|properties)$/i,
     remedy: "write its properties under {at}.config, with references to {at}.secrets for passwords",
   },
-  { at: /^connect\.connectors/, key: /^pause$/, remedy: "use state: paused instead" },
+  {
+    at: /^connect\.connectors/,
+    key: /^(?:paused?|stop(?:ped)?)$/,
+    remedy: "use state: paused or state: stopped instead",
+  },
+  {
+    at: /^connect\.connectors/,
+    key: /^(?:group_?id|consumer_?group|group)$/i,
+    remedy: "write it as consumer.override.group.id under {at}.config",
+  },
+  {
+    at: /^connect\.connectors/,
+    key: /^(?:transforms|predicates|errors|dead_?letter|dlq|(?:key|value|header)_?converter)[^.]*$/i,
+    remedy: "write it with Connect's property names under {at}.config",
+  },
   {
     at: /^connect\.connectors/,
     key: /^topics?_?(?:regex|pattern)$/i,

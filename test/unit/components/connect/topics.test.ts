@@ -106,6 +106,28 @@ describe("the topics that a source writes to", () => {
       },
       "all_orders",
     ],
+    [
+      "a router for other topics",
+      POSTGRES,
+      { "topic.prefix": "shop", ...transform("RegexRouter", { regex: ".*heartbeat.*", replacement: "heartbeats" }) },
+      "shop.*",
+    ],
+    [
+      "Oracle's capitals",
+      "io.debezium.connector.oracle.OracleConnector",
+      TABLES,
+      "shop.PUBLIC.ORDERS shop.PUBLIC.REFUNDS",
+    ],
+    [
+      "a router that drops a schema of Oracle's common users",
+      "io.debezium.connector.oracle.OracleConnector",
+      {
+        "topic.prefix": "shop",
+        "table.include.list": "C##SALES.ORDERS",
+        ...transform("RegexRouter", { regex: "shop\\.[^.]+\\.(.*)", replacement: "$1" }),
+      },
+      "ORDERS",
+    ],
     ["a router by time", "org.example.FileSource", { topic: "lines", ...transform("TimestampRouter", {}) }, "lines-*"],
     ["an unknown router", POSTGRES, { ...TABLES, ...transform("ContentBasedRouter", {}) }, ""],
   ];
