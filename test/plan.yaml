@@ -298,11 +298,11 @@ endurance/connect:
 endurance/connectAuthentication:
   class: rotation
   folders: [components/connect, components/verify, deploy/cluster/restart, local/build/images]
-  last: {passed: 5, seconds: 149, date: 2027-01-02, commit: "403812b6"}
+  last: {passed: 5, seconds: 134, date: 2027-01-04, commit: 8a269a7e}
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
-  last: {passed: 1, seconds: 138, date: 2027-01-02, commit: "ee350b3e"}
+  last: {passed: 1, seconds: 130, date: 2027-01-04, commit: 8a269a7e}
 endurance/connectorOffsets:
   class: rotation
   folders: [components/connect, cli/commands/connectors, deploy/cluster/connectors]
@@ -448,7 +448,7 @@ endurance/lostMajority:
 endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
-  last: {passed: 1, seconds: 184, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 1, seconds: 191, date: 2027-01-04, commit: 8a269a7e}
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
