@@ -133,6 +133,10 @@ describe("the versions of declared schemas", function () {
   });
 
   it("serve Java classes that were generated with stringType=String, with the properties in the manual", async () => {
+    const { id } = await newest(`${TOPIC}-value`);
+    // Producers keep their classes when the schema gets a new version.
+    const fields = [...PARCEL.fields, { name: "weight", type: "int", default: 0 }];
+    await deploy({ [`${TOPIC}-value`]: { ...PARCEL, fields } });
     const folder = mkdtempSync(join(tmpdir(), "avro-classes-"));
     try {
       const jars = [
@@ -162,7 +166,6 @@ describe("the versions of declared schemas", function () {
         properties,
       ];
       const printed = await withClusterNames("java", [...classPath, ...args]);
-      const { id } = await newest(`${TOPIC}-value`);
       assert.equal(Number(printed), id);
       const [record] = await readTopic(platform.client, TOPIC, "read_committed");
       assert.equal(record?.value, `\0\0\0\0${String.fromCharCode(id)}\u0006p-1\0`);
