@@ -294,7 +294,7 @@ endurance/commandLine:
 endurance/connect:
   class: rotation
   folders: [components/connect]
-  last: {passed: 5, seconds: 184, date: 2027-01-01, commit: 6ac12ba0}
+  last: {passed: 5, seconds: 130, date: 2027-01-04, commit: 072ab46c}
 endurance/connectAuthentication:
   class: rotation
   folders: [components/connect, components/verify, deploy/cluster/restart, local/build/images]
@@ -306,10 +306,11 @@ endurance/connectToS3:
 endurance/connectorOffsets:
   class: rotation
   folders: [components/connect, cli/commands/connectors, deploy/cluster/connectors]
+  last: {passed: 6, seconds: 165, date: 2027-01-04, commit: 072ab46c}
 endurance/connectorRestarts:
   class: rotation
   folders: [components/connect/job]
-  last: {passed: 6, seconds: 205, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 6, seconds: 202, date: 2027-01-04, commit: 072ab46c}
 endurance/cutOff:
   class: rotation
   folders: [components/brokers/job]
@@ -463,7 +464,7 @@ endurance/migration:
 endurance/mirrorMaker:
   class: rotation
   folders: [components/mirrorMaker]
-  last: {passed: 4, seconds: 135, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 4, seconds: 139, date: 2027-01-04, commit: 072ab46c}
 endurance/monitoring:
   class: rotation
   folders: [components/monitoring, components/brokers/metricsObjects.ts]
@@ -623,14 +624,15 @@ endurance/scale:
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
-  last: {passed: 4, seconds: 230, date: 2027-01-02, commit: "403812b6"}
+  last: {passed: 4, seconds: 219, date: 2027-01-04, commit: 072ab46c}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
-  last: {passed: 8, seconds: 183, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 7, failed: 1, seconds: 158, date: 2027-01-04, commit: 072ab46c}
 endurance/schemaVersions:
   class: rotation
   folders: [components/schemaRegistry]
+  last: {passed: 7, seconds: 135, date: 2027-01-04, commit: 072ab46c}
 endurance/secrets:
   class: release
   last: {passed: 3, seconds: 756, date: 2027-01-02, commit: "3113dc30"}
