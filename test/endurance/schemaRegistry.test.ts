@@ -113,7 +113,10 @@ describe("a schema registry", function () {
 
   it("R-OPS-11 what its page tells people to type lists the subjects", () => {
     const page = readFileSync(join(import.meta.dirname, "../../docs/schema-registry.md"), "utf8");
-    const typed = (/^kubectl .*$/m.exec(page)?.[0] ?? "").replace("-n kafka", `-n ${platform.stack.namespace}`);
+    const typed = (/^kubectl .*8081\/subjects".*$/m.exec(page)?.[0] ?? "").replace(
+      "-n kafka",
+      `-n ${platform.stack.namespace}`,
+    );
     const cache = cacheFolder();
     const env = {
       ...process.env,
