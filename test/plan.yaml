@@ -628,11 +628,11 @@ endurance/schemaFormats:
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
-  last: {passed: 7, failed: 1, seconds: 158, date: 2027-01-04, commit: 072ab46c}
+  last: {passed: 8, seconds: 158, date: 2027-01-04, commit: 0e102e37}
 endurance/schemaVersions:
   class: rotation
   folders: [components/schemaRegistry]
-  last: {passed: 7, seconds: 135, date: 2027-01-04, commit: 072ab46c}
+  last: {passed: 7, seconds: 147, date: 2027-01-04, commit: 849a7e68}
 endurance/secrets:
   class: release
   last: {passed: 3, seconds: 756, date: 2027-01-02, commit: "3113dc30"}
