@@ -641,7 +641,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 1, failed: 1, seconds: 248, date: 2027-01-04, commit: 83a82d48}
+  last: {passed: 4, seconds: 735, date: 2027-01-05, commit: 8afda2a1}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
