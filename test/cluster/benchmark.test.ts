@@ -2,8 +2,11 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { ConfigResourceTypes, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { BenchmarkReport } from "../../components/benchmark/job/benchmark.ts";
 import { readActualAccess } from "../../components/users/job/observe.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
@@ -75,6 +78,42 @@ describe("benchmark on a real broker", function () {
       assert.ok(max >= 1_900, lines.join("\n"));
       // The records that were due in the first of the two seconds waited for more than one second.
       assert.ok(late >= 90, lines.join("\n"));
+    }
+  });
+
+  it("sends the acks setting that it is asked for, and `all` by default", async () => {
+    const setRequestLogger = (value: string) =>
+      withAdmin(kafka.client, (admin) => {
+        const configs = [
+          { name: "kafka.request.logger", value, configOperation: IncrementalAlterConfigOperationTypes.SET },
+        ];
+        return admin.incrementalAlterConfigs({
+          resources: [{ resourceType: ConfigResourceTypes.BROKER_LOGGER, resourceName: "0", configs }],
+        });
+      });
+    const readLog = () => readFileSync(join(kafka.folder, "brokers", "0", "log"), "utf8");
+    const listAcks = async (...flags: string[]) => {
+      const start = readLog().length;
+      const { code, lines } = await run("--rate", "100", "--records", "100", "--target-p99", "30s", ...flags);
+      assert.equal(code, 0, lines.join("\n"));
+      return [
+        ...new Set(
+          [
+            ...readLog()
+              .slice(start)
+              .matchAll(/"acks":(-?\d)/g),
+          ].map(([, acks]) => acks),
+        ),
+      ];
+    };
+    await setRequestLogger("DEBUG");
+    try {
+      assert.deepEqual(
+        [await listAcks(), await listAcks("--acks", "1"), await listAcks("--acks", "0")],
+        [["-1"], ["1"], ["0"]],
+      );
+    } finally {
+      await setRequestLogger("WARN");
     }
   });
 

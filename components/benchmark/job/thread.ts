@@ -88,7 +88,6 @@ async function produceRecords(task: BenchmarkThreadTask): Promise<Omit<Benchmark
   const { options, topic, rate, records, size, acks, compression } = task;
   const producer = new Producer({
     ...kafkaClientOptions(options),
-    acks,
     compression,
     idempotent: false,
     autocreateTopics: false,
@@ -132,7 +131,8 @@ async function produceRecords(task: BenchmarkThreadTask): Promise<Omit<Benchmark
       return { topic, partition, key, value: pool[(first + index) % pool.length] as Buffer };
     });
     try {
-      await producer.send({ messages });
+      // The client ignores `acks` among a producer's options unless the producer is idempotent.
+      await producer.send({ messages, acks });
       written += count;
     } catch (error) {
       failed += count;
