@@ -1,4 +1,4 @@
-/** Corrects the restart plan for what interrupted deployments may have done to the pods. */
+/** Corrects the restart plan for what interrupted deployments and manual changes may have done to the pods. */
 
 import type { Settings } from "../../components/settings.ts";
 import { DeferredValue } from "../../components/shared/deferred.ts";
@@ -42,6 +42,9 @@ export function hasTemplateChange(found: unknown, before: unknown, after: unknow
   );
 }
 
+const listTemplates = (running: RolledOutTemplate | undefined): unknown[] =>
+  running === undefined ? [] : [{ metadata: running.metadata, spec: running.spec }, ...(running.others ?? [])];
+
 /**
  * Whether the pods are known to run `wanted`.
  * @param alternatives the other templates that they may run. An item is undefined if only its digest is known.
@@ -52,8 +55,7 @@ function runsTemplate(
   alternatives: readonly unknown[],
 ): boolean {
   if (running === undefined) return false;
-  const { metadata, spec, others = [] } = running;
-  return [{ metadata, spec }, ...others].every((found) =>
+  return listTemplates(running).every((found) =>
     alternatives.every((other) =>
       other === undefined
         ? containsValue(found, wanted) && !hasExtraValue(found, wanted)
@@ -122,8 +124,13 @@ export function planPodChangesWithHistory(
     const others = attempts.filter(({ digest }) => digest !== newSet.digest);
     const alternatives = others.map(({ template }) => template);
     if (change.restart) {
-      if (others.length === attempts.length) return change;
       const original = running === oldSet?.digest ? oldSet?.template : undefined;
+      if (others.length === attempts.length) {
+        const found = listTemplates(rolledOut[name]);
+        const isFixed =
+          original !== undefined && found.some((each) => hasTemplateChange(each, original, newSet.template));
+        return isFixed ? { ...change, hasManualFix: true } : change;
+      }
       // While a pod is not Ready the restart is not done, because the deployment must still fail if the pod stays down.
       const isDone =
         rolledOut[name]?.hasUnreadyPods !== true &&

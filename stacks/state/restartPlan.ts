@@ -54,6 +54,8 @@ export interface PodSetChange {
    * - `undone`: this deployment returns the restarted pods to the previous template.
    */
   readonly interruption?: "done" | "continued" | "undone";
+  /** Set if somebody has already given the change to some pods by hand. These pods may not restart again. */
+  readonly hasManualFix?: true;
 }
 
 export const podTemplateDigests = (settings: AppliedSettings): PodTemplateDigests =>
@@ -182,6 +184,7 @@ function formatPodSetChange({
   reasons: because,
   live,
   interruption,
+  hasManualFix,
 }: PodSetChange): string[] {
   if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
@@ -193,7 +196,8 @@ function formatPodSetChange({
   const pace = batchSize ? `one first and then up to ${batchSize} at a time that share no partition` : "one at a time";
   const how = remaining > 1 ? `restart, ${pace}` : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
-  const condition = interruption === undefined ? "" : CONDITIONS[interruption];
+  const manualCondition = hasManualFix ? ", unless a manual change has done so" : "";
+  const condition = interruption === undefined ? manualCondition : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
     ...(after > before ? [`${label}: ${podRange(before, after)} ${addition}`] : []),

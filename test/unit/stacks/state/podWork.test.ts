@@ -150,6 +150,15 @@ describe("the work of the restart Jobs", () => {
     assert.equal(plan(deployed(OLD), OLD, brokers(NEW, [OLD, OLD, NEW])).restart, "none");
   });
 
+  it("does not promise to restart the pods to which somebody has already given the change by hand", () => {
+    const firstLine = (...pods: SettingsInput[]) => plan(deployed(OLD), NEW, brokers(NEW, pods)).text.split("\n")[0];
+    assert.equal(
+      firstLine(NEW, OLD, OLD),
+      "brokers: kafka-0 to kafka-2 restart, one at a time, unless a manual change has done so, because of",
+    );
+    assert.equal(firstLine(OLD, OLD, OLD), "brokers: kafka-0 to kafka-2 restart, one at a time, because of");
+  });
+
   it("continues an interrupted restart until all pods have the template and are Ready", () => {
     assert.equal(plan(interrupted(), NEW).restart, "changed");
     for (const live of [
