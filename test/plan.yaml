@@ -18,6 +18,8 @@ engine/lifecycle:
 engine/released:
   class: always
   last: {passed: 3, seconds: 151, date: 2027-01-04, commit: 6a7b10f8}
+clouds/trials:
+  class: always
 engine/jars:
   class: always
   last: {passed: 3, seconds: 22, date: 2027-01-04, commit: 6a7b10f8}
@@ -80,6 +82,9 @@ clouds/routes:
 clouds/s3State:
   class: rotation
   folders: [deploy/engine/killed, deploy/stateBackend.ts]
+clouds/trialRegressions:
+  class: rotation
+  folders: [test/support/trials, stacks/state, stacks/maintenance, deploy/plan, deploy/status]
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/statefulSet.ts, components/shared/statefulSets.ts]
@@ -645,6 +650,12 @@ endurance/sharedHost:
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
+endurance/trialsOnNewStacks:
+  class: release
+endurance/trialsOnPods:
+  class: release
+endurance/trialsOnReleasedStacks:
+  class: release
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]

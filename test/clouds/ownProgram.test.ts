@@ -81,9 +81,9 @@ describe("a platform in somebody's program", function () {
     variant = { ...variant, label: "second" };
     await pulumi("preview --save-plan plan.json");
     await pulumi(`${UP} --plan plan.json`);
-    assert.match(await runRepairProgram(cloud, NAMESPACE), /^Checked \d+ objects[^\n]*\n$/);
+    assert.match((await runRepairProgram(cloud, NAMESPACE)).log, /^Checked \d+ objects[^\n]*\n$/);
     await cloud.api.delete(SERVICE);
-    const log = await runRepairProgram(cloud, NAMESPACE);
+    const { log } = await runRepairProgram(cloud, NAMESPACE);
     const labels = (await cloud.api.get<V1Service>(SERVICE)).metadata?.labels ?? {};
     assert.deepEqual(
       ["transformation", "transform", "of-stack", "ignored"].map((key) => labels[key]),
@@ -128,10 +128,10 @@ describe("a platform in somebody's program", function () {
       return true;
     });
     assert.doesNotMatch(await readApplied(), /continued/);
-    assert.match(await runRepairProgram(cloud, NAMESPACE), /deployment/);
+    assert.match((await runRepairProgram(cloud, NAMESPACE)).log, /deployment/);
     await pulumi(UP);
     assert.match(await readTopics(), /continued/);
-    assert.match(await runRepairProgram(cloud, NAMESPACE), /^Checked \d+ objects[^\n]*\n$/);
+    assert.match((await runRepairProgram(cloud, NAMESPACE)).log, /^Checked \d+ objects[^\n]*\n$/);
   });
 
   it("passes a policy pack, and is stopped in the preview by a mandatory policy", async () => {

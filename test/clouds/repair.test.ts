@@ -17,7 +17,7 @@ describe("the repair of a production preset", function () {
   let stack: CloudStack;
   let core: string;
 
-  const runRepair = () => runRepairProgram(cloud, stack.namespace);
+  const runRepair = async () => (await runRepairProgram(cloud, stack.namespace)).log;
 
   before(async () => {
     cloud = await sharedCloud("plain");

@@ -6,6 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { EVENT_GROUPS, isKnownEvent, RECOVERY_EVENT } from "./reliabilityEvents.ts";
 import { renderMarkdownTable } from "./table.ts";
+import { renderTrialProperties, renderTrialRuns } from "./trials.ts";
 import { wrapParagraphs } from "./wrap.ts";
 
 const readPage = (path: string): string => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
@@ -156,6 +157,8 @@ export const FIGURE_SECTIONS: Readonly<Record<string, Readonly<Record<string, ()
   "reliability.md": {
     headline: () => renderReliabilityHeadline(eventResults()),
     "event-groups": () => renderEventGroupsTable(eventResults()),
+    "trial-properties": renderTrialProperties,
+    "trial-runs": renderTrialRuns,
     hosts: () => renderEventsTable(eventResults(), EVENT_GROUPS.hosts.events),
     recovery: () => renderRecoveryResult(eventResults()),
     "dns-caches": () => renderEventsTable(eventResults(), EVENT_GROUPS.dnsCaches.events),

@@ -1,10 +1,11 @@
-/** A small client for the API server of an imitated cluster, which sends and receives plain JSON. */
+/** A small client for the API server of an imitated or local cluster, which sends and receives plain JSON. */
 
 import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
+import { KubeConfig } from "@kubernetes/client-node";
 
 /** The API server answered with an error status. */
 export class ApiStatusError extends Error {
@@ -24,12 +25,18 @@ export interface Manifest {
   readonly [field: string]: unknown;
 }
 
-/** Returns the path of an object. Only kinds with a regular English plural are supported. */
-export function manifestPath({ apiVersion, kind, metadata: { name, namespace } }: Manifest): string {
+/** Only kinds with a regular English plural are supported. */
+export function collectionPath(
+  { apiVersion, kind }: Pick<Manifest, "apiVersion" | "kind">,
+  namespace?: string,
+): string {
   const plural = `${kind.toLowerCase().replace(/y$/, "ie").replace(/ss$/, "sse")}s`;
   const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
-  return `${group}${namespace === undefined ? "" : `/namespaces/${namespace}`}/${plural}/${name}`;
+  return `${group}${namespace === undefined ? "" : `/namespaces/${namespace}`}/${plural}`;
 }
+
+export const manifestPath = (object: Pick<Manifest, "apiVersion" | "kind" | "metadata">): string =>
+  `${collectionPath(object, object.metadata.namespace)}/${object.metadata.name}`;
 
 /** Returns a `catch` handler that ignores the given statuses. */
 export const ignoreStatus =
@@ -49,17 +56,25 @@ export async function waitUntil(what: string, isDone: () => Promise<boolean>, se
 }
 
 export class ApiClient {
-  readonly #port: number;
+  readonly #server: URL;
   readonly #ca: string;
   readonly #token: string;
   readonly #agent: Agent;
   #isClosed = false;
 
-  constructor(port: number, ca: string, token: string) {
-    this.#port = port;
+  constructor(server: URL, ca: string, token: string) {
+    this.#server = server;
     this.#ca = ca;
     this.#token = token;
     this.#agent = new Agent({ ca, keepAlive: true });
+  }
+
+  /** Returns a client for a kubeconfig whose user has a token. The caller must close it. */
+  static fromKubeconfig(path: string): ApiClient {
+    const kubeconfig = new KubeConfig();
+    kubeconfig.loadFromFile(path);
+    const { server = "", caData = "" } = kubeconfig.getCurrentCluster() ?? {};
+    return new ApiClient(new URL(server), atob(caData), kubeconfig.getCurrentUser()?.token ?? "");
   }
 
   /** Returns a client with the rights of a ServiceAccount. The caller must close it. */
@@ -67,7 +82,7 @@ export class ApiClient {
     const answer = await this.send("POST", `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`, {
       spec: {},
     });
-    return new ApiClient(this.#port, this.#ca, (JSON.parse(answer) as { status: { token: string } }).status.token);
+    return new ApiClient(this.#server, this.#ca, (JSON.parse(answer) as { status: { token: string } }).status.token);
   }
 
   async get<T>(path: string): Promise<T> {
@@ -154,9 +169,7 @@ export class ApiClient {
       "content-length": Buffer.byteLength(payload),
     };
     return new Promise((resolve, reject) => {
-      request({ host: "127.0.0.1", port: this.#port, agent: this.#agent, method, path, headers }, resolve)
-        .on("error", reject)
-        .end(payload);
+      request(this.#server, { agent: this.#agent, method, path, headers }, resolve).on("error", reject).end(payload);
     });
   }
 }

@@ -45,6 +45,7 @@ const CONTROLLERS = [
   "pvc-protection",
   "replicaset",
   "resourcequota",
+  "root-ca-cert-publisher",
   "serviceaccount",
   "statefulset",
 ];
@@ -181,7 +182,7 @@ export class ControlPlane {
         "current-context": name,
       };
       writeFileSync(this.kubeconfigPath(user), JSON.stringify(kubeconfig));
-      this.#clients.set(user, new ApiClient(port, ca, tokens[user]));
+      this.#clients.set(user, ApiClient.fromKubeconfig(this.kubeconfigPath(user)));
     }
   }
 

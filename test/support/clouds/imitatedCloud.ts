@@ -4,6 +4,7 @@ import { type ApiClient, manifestPath } from "./apiClient.ts";
 import { ControlPlane } from "./controlPlane.ts";
 import {
   assignLoadBalancer,
+  type JobHook,
   type LoadBalancerMode,
   type NodeJson,
   type PodJson,
@@ -35,6 +36,8 @@ const FILLER_PODS = "/api/v1/namespaces/kube-system/pods";
 export class ImitatedCloud {
   /** A client for the user `admin`. */
   readonly api: ApiClient;
+  /** Lets a test slow down, observe or fail the Jobs. */
+  onJobStep: JobHook = () => Promise.resolve();
   readonly #controlPlane: ControlPlane;
   #platform: PlatformName = "plain";
   #loadBalancers: LoadBalancerMode = "ip";
@@ -43,7 +46,7 @@ export class ImitatedCloud {
     const api = controlPlane.client("admin");
     this.#controlPlane = controlPlane;
     this.api = api;
-    runKubelets(api);
+    runKubelets(api, (pod) => this.onJobStep(pod));
     runProvisioner(api);
     runOpenShiftControllers(api, () => this.#platform === "openshift");
     runRouter(api);

@@ -15,26 +15,34 @@ type VolumeJson = KubernetesObjectJson<V1PersistentVolume, "name">;
 /** The address that a Service of the type LoadBalancer gets: an IP address, a host name as on AWS, or none. */
 export type LoadBalancerMode = "ip" | "hostname" | "never";
 
-const podPath = ({ metadata }: PodJson): string => `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
+export const podPath = ({ metadata }: PodJson): string =>
+  `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
+
+/** Is awaited when a Job's pod starts, and before a restart Job acts on a pod. The Job fails if it throws. */
+export type JobHook = (pod: PodJson) => Promise<void>;
 
 /** Marks each scheduled pod as ready at once, or as succeeded if it belongs to a Job. Pods get no address. */
-export function runKubelets(api: ApiClient): void {
-  const restartJobUids = new Set<string | undefined>();
+export function runKubelets(api: ApiClient, onJobStep: JobHook): void {
+  const jobPodUids = new Set<string | undefined>();
+  const runJob = async (pod: PodJson): Promise<void> => {
+    await onJobStep(pod);
+    const sets = readRestartedSets(pod.spec.containers?.[0]?.command);
+    if (sets !== undefined) await restartOutdatedPods(api, pod.metadata.namespace, sets, () => onJobStep(pod));
+  };
   api.watch("/api/v1/pods", async (pod: PodJson) => {
     const { metadata, spec, status } = pod;
     if (metadata.deletionTimestamp !== undefined) {
       if (metadata.deletionGracePeriodSeconds !== 0) await api.delete(podPath(pod));
       return;
     }
-    if (spec.nodeName === undefined || status?.phase !== "Pending" || restartJobUids.has(metadata.uid)) return;
-    const sets = readRestartedSets(spec.containers?.[0]?.command);
-    if (sets === undefined) {
-      await reportStatus(api, pod, spec.restartPolicy === "Always" ? "Running" : "Succeeded");
+    if (spec.nodeName === undefined || status?.phase !== "Pending" || jobPodUids.has(metadata.uid)) return;
+    if (spec.restartPolicy === "Always") {
+      await reportStatus(api, pod, "Running");
       return;
     }
-    restartJobUids.add(metadata.uid);
-    // The watch must continue in the meantime, because it starts the pods that the Job waits for.
-    void restartOutdatedPods(api, metadata.namespace, sets)
+    jobPodUids.add(metadata.uid);
+    // The watch must continue in the meantime, because it starts the pods that a restart Job waits for.
+    void runJob(pod)
       .then(
         () => reportStatus(api, pod, "Succeeded"),
         (error: unknown) => reportStatus(api, pod, "Failed", String(error)),

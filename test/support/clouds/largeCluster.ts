@@ -97,7 +97,7 @@ export async function runCommandsAtSize(cloud: ImitatedCloud, brokers: number): 
   try {
     await run("`up` of a new cluster", () => runCommand(stack, [0], "up", "--yes"));
     await run("`status`", () => runCommand(stack, [UNHEALTHY], "status"));
-    await run("The repair", () => runRepairProgram(cloud, stack.namespace));
+    await run("The repair", async () => (await runRepairProgram(cloud, stack.namespace)).log);
     await run("`restart --dry-run`", () => runCommand(stack, [0], "restart", "--dry-run"));
     stack.configure({ topics: { items: { added: { partitions: 3 } } } });
     await run("`up` of one more topic", () => runCommand(stack, [0], "up", "--yes"));

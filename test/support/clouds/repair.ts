@@ -10,7 +10,10 @@ import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
 import type { ImitatedCloud } from "./imitatedCloud.ts";
 
 /** Runs the CronJob's command in a mount namespace that has the token where a pod has it. */
-export async function runRepairProgram(cloud: ImitatedCloud, namespace: string): Promise<string> {
+export async function runRepairProgram(
+  cloud: ImitatedCloud,
+  namespace: string,
+): Promise<{ succeeded: boolean; log: string }> {
   const core = `/api/v1/namespaces/${namespace}`;
   const { spec } = await cloud.api.get<V1CronJob>(`/apis/batch/v1/namespaces/${namespace}/cronjobs/${REPAIR_NAME}`);
   const { containers = [], volumes = [] } = spec.jobTemplate.spec?.template.spec ?? {};
@@ -37,7 +40,10 @@ export async function runRepairProgram(cloud: ImitatedCloud, namespace: string):
   const script = `mount -t tmpfs none /run && mkdir -p ${API_TOKEN_DIR} && mount --bind "$0" ${API_TOKEN_DIR} && exec "$@"`;
   const command = [process.execPath, join(folder, "agent.mjs"), ...(containers[0]?.command ?? []).slice(2)];
   const run = promisify(execFile)("unshare", ["--mount", "sh", "-c", script, folder, ...command], { env });
-  const { stdout } = await run.catch((error: unknown) => error as { stdout: string });
+  const result = await run.then(
+    ({ stdout }) => ({ succeeded: true, log: stdout }),
+    (error: unknown) => ({ succeeded: false, log: (error as { stdout: string }).stdout }),
+  );
   rmSync(folder, { recursive: true });
-  return stdout;
+  return result;
 }

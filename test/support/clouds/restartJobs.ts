@@ -28,11 +28,13 @@ export async function restartOutdatedPods(
   api: ApiClient,
   namespace: string,
   sets: readonly DeployedNodeSet[],
+  beforeEachAttempt?: () => Promise<void>,
 ): Promise<void> {
   for (const { name, set, ordinal } of listPodRefs(sets)) {
     if (set.restart === "none" && ordinal < set.existing) continue;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     await waitUntil(`${name} to be Ready with the current template`, async () => {
+      await beforeEachAttempt?.();
       const revision = await readUpdateRevision(api, namespace, set.name);
       const pod = await api.get<NodePodJson>(path).catch(ignoreStatus(404));
       if (revision === undefined || pod === undefined) return false;

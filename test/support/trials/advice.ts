@@ -1,0 +1,83 @@
+/** Turns the advice that a command prints into steps, as a user who follows it word for word would. */
+import { parse } from "yaml";
+import {
+  getAtPath,
+  type JsonObject,
+  parseSettingPath,
+  type TreeEdit,
+} from "../../../components/shared/settings/path.ts";
+import type { Step } from "./steps.ts";
+
+export interface Advice {
+  readonly steps: readonly Step[];
+  /** The flags to add to the next `up`. */
+  readonly flags: readonly string[];
+}
+
+const DEPLOYING_COMMANDS = ["up", "upgrade", "rotate", "migrate"];
+const ASKING_COMMANDS = ["cancel", "restart"];
+const ASSIGNMENT = /([a-zA-Z]\w*(?:\.[\w-]+|\["[^"]+"\])*)=("[^"]*"|\[[^\]]*\]|[^\s,;]*[^\s,;.])/g;
+
+/** Returns the first alternative of each error's remedy. Warnings are not followed, because they stop nothing. */
+const listRemedies = (output: string): string[] =>
+  [...output.matchAll(/^ *error: .*\n +\[[\w-]+\] .*\n(?: +(?:Found|Expected): .*\n)* +Fix: +(.*)/gm)].map(
+    ([, remedy = ""]) => remedy.split(/[,;] or |; otherwise /)[0] ?? "",
+  );
+
+/** Returns the settings at which rules have reported an error. */
+export const listRefusedPaths = (output: string): string[][] =>
+  [...output.matchAll(/^ *error: .*\n +\[[\w-]+\] (\S+)/gm)].map(([, path = ""]) => parseSettingPath(path));
+
+function readEdits(output: string, settings: JsonObject): TreeEdit[] {
+  const remedies = listRemedies(output);
+  const assignments = remedies
+    .flatMap((remedy) => [...remedy.replaceAll(/`[^`]*`/g, "").matchAll(ASSIGNMENT)])
+    .map(([, path = "", value = ""]) => ({ path: parseSettingPath(path), value: parse(value) as unknown }));
+  const losses = remedies
+    .filter((remedy) => remedy.includes("allowDataLoss"))
+    .flatMap((remedy) =>
+      [...remedy.matchAll(/"(?:[^"\\]|\\.)*: (?:[^"\\]|\\.)*"/g)].map(([line]) => parse(line) as string),
+    );
+  const allowed = (getAtPath(settings, ["allowDataLoss"]) ?? []) as string[];
+  return losses.length === 0
+    ? assignments
+    : [...assignments, { path: ["allowDataLoss"], value: [...allowed, ...losses] }];
+}
+
+function readCommands(text: string, stack: string): Step[] {
+  const lines = new Set([...text.matchAll(/npx kafka-platform ([^`\n]+)/g)].map(([, line = ""]) => line));
+  const own = [...lines].flatMap((line): Step[] => {
+    const words = line.split(" ").filter((word) => word !== stack && word !== "<stack>");
+    const [name = ""] = words;
+    if (DEPLOYING_COMMANDS.includes(name)) return [{ kind: "deploy", way: "yes", words }];
+    if (ASKING_COMMANDS.includes(name)) return [{ kind: "command", words: [...words, "--yes"] }];
+    return name === "resume" ? [{ kind: "command", words }] : [];
+  });
+  const kubectl = [...text.matchAll(/kubectl (-n \S+ (?:create|delete|scale|patch) [^`\n]+)/g)].map(
+    ([, line = ""]): Step => ({ kind: "kubectl", object: "", words: line.split(" ") }),
+  );
+  return [...own, ...kubectl];
+}
+
+/**
+ * It never follows the offer to override a rule with `allowUnsafe`, because that accepts the risk which the properties check.
+ * @param output the output of a command that has failed, or the problems that `status` reports
+ */
+export function readAdvice(output: string, stack: string, settings: JsonObject): Advice {
+  const remedies = listRemedies(output);
+  const failure = remedies.length > 0 ? remedies.join("\n") : output.slice(Math.max(0, output.search(/^error: /m)));
+  const edits = readEdits(output, settings);
+  // The first alternative of `restart-outside-window` is to wait for days.
+  const flags = [
+    ...output
+      .slice(Math.max(0, output.search(/^error: /m)))
+      .matchAll(/(?:add|with|pass) `?(--(?:allow-data-loss|now|while-paused|refresh))/g),
+  ];
+  return {
+    steps: [
+      ...(edits.length > 0 ? [{ kind: "edit", intent: "advice", edits } as const] : []),
+      ...readCommands(failure, stack),
+    ],
+    flags: [...new Set(flags.map(([, flag = ""]) => flag))],
+  };
+}

@@ -1,0 +1,91 @@
+/**
+ * The level without containers. It has a real engine and control plane, but no Kafka. The users and approvals that a
+ * successful reconcile Job has received stand in for Kafka's state.
+ */
+import { setTimeout as sleep } from "node:timers/promises";
+import { ApiClient, ignoreStatus } from "../../clouds/apiClient.ts";
+import { ImitatedCloud } from "../../clouds/imitatedCloud.ts";
+import { type PodJson, podPath } from "../../clouds/infrastructure.ts";
+import { runRepairProgram } from "../../clouds/repair.ts";
+import { findCondition, isNode, type LiveObject } from "../observations/snapshot.ts";
+import type { Level } from "./level.ts";
+
+const SLOW_JOB_STEP_MS = 600;
+const UNSCHEDULABLE_MS = 4000;
+const SYSTEM_NAMESPACE = /^(?:default$|kube-)/;
+
+export async function startApiLevel(): Promise<Level> {
+  const cloud = await ImitatedCloud.start();
+  const api = ApiClient.fromKubeconfig(cloud.kubeconfigPath());
+  const access = new Map<string, ReadonlySet<string>>();
+  const approvedLosses: string[] = [];
+  const usedApprovals = new Set<string | undefined>();
+  const unschedulableSince = new Map<string, number>();
+  let hasSlowJobs = false;
+
+  async function reconcile({ metadata, spec }: PodJson): Promise<void> {
+    const sources = (spec.volumes ?? []).flatMap(({ projected }) => projected?.sources ?? []);
+    for (const name of sources.flatMap(({ configMap }) => configMap?.name ?? [])) {
+      const { data = {} } = await api.get<LiveObject>(`/api/v1/namespaces/${metadata.namespace}/configmaps/${name}`);
+      const isUsed = usedApprovals.has(data["id"]);
+      for (const [key, text] of Object.entries(data)) {
+        if (text.startsWith('{"loss"') && !isUsed) approvedLosses.push((JSON.parse(text) as { loss: string }).loss);
+        if (!/^(?:absent$|locked$|login |allow )/m.test(text)) continue;
+        const granted = /^locked$/m.test(text) ? [] : text.split("\n").filter((line) => /^(?:login|allow) /.test(line));
+        access.set(key, new Set(granted));
+      }
+      if (data["id"] !== undefined) usedApprovals.add(data["id"]);
+    }
+  }
+
+  /** The real restart Job gives up on such a pod after ten minutes. */
+  async function assertSchedulable(namespace: string): Promise<void> {
+    for (const pod of (await api.list<LiveObject>(`/api/v1/namespaces/${namespace}/pods`)).filter(isNode)) {
+      if (findCondition(pod, "PodScheduled")?.reason !== "Unschedulable") continue;
+      // The Job replaces a pod that has an older template.
+      const { labels, ownerReferences } = pod.metadata;
+      const set = await api.get<LiveObject>(
+        `/apis/apps/v1/namespaces/${namespace}/statefulsets/${ownerReferences?.[0]?.name}`,
+      );
+      if (labels?.["controller-revision-hash"] !== set.status?.["updateRevision"]) continue;
+      const since = unschedulableSince.get(pod.metadata.uid) ?? Date.now();
+      unschedulableSince.set(pod.metadata.uid, since);
+      if (Date.now() - since > UNSCHEDULABLE_MS) throw new Error(`${pod.metadata.name} cannot be scheduled`);
+    }
+  }
+
+  const startedJobs = new Set<string | undefined>();
+  cloud.onJobStep = async (pod) => {
+    if (hasSlowJobs) await sleep(SLOW_JOB_STEP_MS);
+    const live = await api.get<PodJson>(podPath(pod)).catch(ignoreStatus(404));
+    if (live === undefined || live.metadata.deletionTimestamp !== undefined) throw new Error("The pod was deleted.");
+    if (startedJobs.has(pod.metadata.uid)) await assertSchedulable(pod.metadata.namespace);
+    startedJobs.add(pod.metadata.uid);
+    if (pod.spec.containers?.[0]?.command?.[2] === "reconcile") await reconcile(pod);
+  };
+
+  return {
+    hasContainers: false,
+    kubeconfig: cloud.kubeconfigPath(),
+    api,
+    patienceSeconds: { command: 90, pods: 5 },
+    isOwnNamespace: (name) => !SYSTEM_NAMESPACE.test(name),
+    setSlowJobs: (isSlow) => {
+      hasSlowJobs = isSlow;
+    },
+    runCronJob: ({ metadata }) => runRepairProgram(cloud, metadata.namespace ?? ""),
+    observeKafka: () =>
+      Promise.resolve({
+        state: { access: new Map(access), topics: new Map() },
+        approvedLosses: approvedLosses.splice(0),
+        lostRecords: new Map(),
+        topicsBelowMinIsr: [],
+        canWrite: undefined,
+      }),
+    deployRelease: (deploy) => deploy(),
+    close: () => {
+      api.close();
+      return cloud.stop();
+    },
+  };
+}
