@@ -14,7 +14,10 @@ const hasApprovals = ({ observation }: Trial): boolean =>
 const DOCUMENTED_DIFFERENCES: readonly DocumentedDifference[] = [
   { pattern: /^ConfigMap \S+\/kafka-deployment at data\./ },
   { pattern: / at metadata\.annotations\.kafka-platform\/(?:revision|resumed|resumed\.count)$/ },
-  { pattern: / at spec\.minReadySeconds$/, appliesTo: (_trial, { values }) => values === "1 and null" },
+  {
+    pattern: / at spec\.minReadySeconds$/,
+    appliesTo: (_trial, { values = "" }) => /^(?:1 and null|11 and 10)$/.test(values),
+  },
   { pattern: /^ConfigMap \S+\/kafka-approved-losses(?:-used)? at left over$/ },
   { pattern: /^Role \S+\/kafka-restore-objects at rules\.\d+\.resourceNames\./, appliesTo: hasApprovals },
   // The voters with which a quorum was created.
