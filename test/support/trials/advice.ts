@@ -1,5 +1,5 @@
 /** Turns the advice that a command prints into steps, as a user who follows it word for word would. */
-import { parse } from "yaml";
+import { parse, parseDocument } from "yaml";
 import {
   getAtPath,
   type JsonObject,
@@ -16,7 +16,22 @@ export interface Advice {
 
 const DEPLOYING_COMMANDS = ["up", "upgrade", "rotate", "migrate"];
 const ASKING_COMMANDS = ["cancel", "restart"];
-const ASSIGNMENT = /([a-zA-Z]\w*(?:\.[\w-]+|\["[^"]+"\])*)=("[^"]*"|\[[^\]]*\]|[^\s,;]*[^\s,;.])/g;
+const ASSIGNMENT = /([a-zA-Z]\w*(?:\.[\w-]+|\["[^"]*"\])*)=("[^"]*"|[[{]|[^\s,;]*[^\s,;.])/g;
+
+/** Reads the list or map with which a text begins, by trying each closing bracket in turn. */
+function parseCollection(text: string): unknown {
+  const documents = [...text.matchAll(/[\]}]/g)].map(({ index }) => parseDocument(text.slice(0, index + 1)));
+  return documents.find(({ errors }) => errors.length === 0)?.toJS();
+}
+
+/** A value that is not valid YAML is left out, so the advice fails as it would for a user. */
+const readAssignments = (remedy: string): TreeEdit[] =>
+  [...remedy.matchAll(ASSIGNMENT)].flatMap(({ 0: match, 1: path = "", 2: text = "", index }) => {
+    const document = parseDocument(text);
+    const scalar: unknown = document.errors.length === 0 ? document.toJS() : undefined;
+    const value = /^[[{]/.test(text) ? parseCollection(remedy.slice(index + match.length - 1)) : scalar;
+    return value === undefined ? [] : [{ path: parseSettingPath(path), value }];
+  });
 
 /** Returns the first alternative of each error's remedy. Warnings are not followed, because they stop nothing. */
 const listRemedies = (output: string): string[] =>
@@ -30,9 +45,7 @@ export const listRefusedPaths = (output: string): string[][] =>
 
 function readEdits(output: string, settings: JsonObject): TreeEdit[] {
   const remedies = listRemedies(output);
-  const assignments = remedies
-    .flatMap((remedy) => [...remedy.replaceAll(/`[^`]*`/g, "").matchAll(ASSIGNMENT)])
-    .map(([, path = "", value = ""]) => ({ path: parseSettingPath(path), value: parse(value) as unknown }));
+  const assignments = remedies.flatMap((remedy) => readAssignments(remedy.replaceAll(/`[^`]*`/g, "")));
   const losses = remedies
     .filter((remedy) => remedy.includes("allowDataLoss"))
     .flatMap((remedy) =>
@@ -44,7 +57,8 @@ function readEdits(output: string, settings: JsonObject): TreeEdit[] {
     : [...assignments, { path: ["allowDataLoss"], value: [...allowed, ...losses] }];
 }
 
-function readCommands(text: string, stack: string): Step[] {
+function readCommands(output: string, stack: string): Step[] {
+  const text = output.replaceAll(" && ", "\n").replaceAll("$(date +%s)", "advised");
   const lines = new Set([...text.matchAll(/npx kafka-platform ([^`\n]+)/g)].map(([, line = ""]) => line));
   const own = [...lines].flatMap((line): Step[] => {
     const words = line.split(" ").filter((word) => word !== stack && word !== "<stack>");
@@ -54,7 +68,7 @@ function readCommands(text: string, stack: string): Step[] {
     return name === "resume" ? [{ kind: "command", words }] : [];
   });
   const kubectl = [...text.matchAll(/kubectl (-n \S+ (?:create|delete|scale|patch) [^`\n]+)/g)].map(
-    ([, line = ""]): Step => ({ kind: "kubectl", object: "", words: line.split(" ") }),
+    ([, line = ""]): Step => ({ kind: "kubectl", words: line.split(" ") }),
   );
   return [...own, ...kubectl];
 }
@@ -71,7 +85,7 @@ export function readAdvice(output: string, stack: string, settings: JsonObject):
   const flags = [
     ...output
       .slice(Math.max(0, output.search(/^error: /m)))
-      .matchAll(/(?:add|with|pass) `?(--(?:allow-data-loss|now|while-paused|refresh))/g),
+      .matchAll(/(?:(?:add|with|pass) `?|`up )(--(?:allow-data-loss|now|while-paused|refresh))/g),
   ];
   return {
     steps: [

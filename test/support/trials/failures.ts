@@ -8,6 +8,8 @@ export interface TrialResult {
   /** The steps that were taken, which end with the first violation unless the trial kept going. */
   readonly sequence: Sequence;
   readonly violations: readonly Violation[];
+  /** Set if the trial itself could not continue. */
+  readonly error?: string;
 }
 
 export interface StoredCase extends Sequence {
@@ -31,11 +33,12 @@ export function writeCase(path: string, { sequence, violations: [first] }: Trial
   writeFileSync(path, document.toString({ lineWidth: 0 }));
 }
 
-export function formatFailure({ sequence: { start, steps }, violations }: TrialResult): string {
+export function formatFailure({ sequence: { start, steps }, violations, error }: TrialResult): string {
   const window = start.window === "none" ? "" : `, with a maintenance window that is ${start.window}`;
   return [
     `# Deploy the starting stack${start.isFromRelease ? " with the previous release" : ""}${window}`,
     ...steps.map(formatStep),
     ...violations.map(({ property, message }) => `\nViolated: ${PROPERTIES[property]}\n${message}`),
+    ...(error === undefined ? [] : [`\nThe trial could not continue:\n${error}`]),
   ].join("\n");
 }

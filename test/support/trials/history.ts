@@ -40,11 +40,12 @@ export class History {
 
   /** Notes what the user has seen and done in a step, before its properties are checked. */
   begin({ step, deployment, before, after }: Transition): void {
-    if (step.kind === "kubectl") this.editedObjects.add(step.object);
+    if (step.kind === "kubectl" && step.object !== undefined) this.editedObjects.add(step.object);
     if (deployment === undefined || deployment.end === "refused") return;
     const { plan, end } = deployment;
-    if (deployment.confirmsLosses)
-      for (const line of [...plan.losses, ...plan.heldLosses]) this.confirmedLosses.add(line);
+    const allowed = (deployment.settings["allowDataLoss"] ?? []) as readonly string[];
+    for (const line of [...plan.losses, ...plan.heldLosses])
+      if (deployment.confirmsLosses || allowed.includes(line)) this.confirmedLosses.add(line);
     for (const line of plan.revocations) this.listedUsers.add(subjectOf(line));
     if (!isDeepStrictEqual(this.acceptedFile, deployment.settings)) this.previousFile = this.acceptedFile;
     this.acceptedFile = deployment.settings;

@@ -7,6 +7,7 @@ import { randomBytes } from "node:crypto";
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import { type TreeEdit, withEdits } from "../../../components/shared/settings/path.ts";
 import { cacheFolder } from "../../../local/cache.ts";
 import { findKubectl } from "../../../local/embedded.ts";
 import { type CommandOptions, type CommandResult, type RunningCommand, startCommand } from "./command.ts";
@@ -68,6 +69,13 @@ export class Project {
     return this.start(words, { cwd: checkout }).result.finally(() => {
       rmSync(copy);
     });
+  }
+
+  /** Writes a copy of the stack file with some edits, and returns its path. */
+  copyFile(edits: readonly TreeEdit[]): string {
+    const path = join(this.#folder, "copy.yaml");
+    this.file.writeCopy(path, withEdits(this.file.settings, edits));
+    return path;
   }
 
   remove(): void {

@@ -1,6 +1,7 @@
 /** Runs generated and stored sequences, each on a new stack, and shortens a sequence that violates a property. */
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
+import { inspect } from "node:util";
 import fc from "fast-check";
 import { ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
@@ -80,7 +81,7 @@ export class TrialRunner {
     this.#logFile = logFile;
     console.log(`\n== ${name}, with the commands' output in ${logFile}`);
     const result = await run();
-    if (result.violations.length === 0) return undefined;
+    if (result.violations.length === 0 && result.error === undefined) return undefined;
     // The user may not want to wait for the shorter sequence.
     writeCase(caseFile, result);
     const shortest = await this.#shrink(result);
@@ -97,7 +98,7 @@ export class TrialRunner {
   /** Leaves out steps for as long as the same property is violated, and returns the shortest sequence found in time. */
   async #shrink(failure: TrialResult): Promise<TrialResult> {
     const { shrinkMinutes = 0, keepGoing } = this.#options;
-    if (shrinkMinutes === 0 || keepGoing) return failure;
+    if (shrinkMinutes === 0 || keepGoing || failure.violations.length === 0) return failure;
     const deadline = Date.now() + shrinkMinutes * 60_000;
     const steps = [...failure.sequence.steps];
     const tried = new Set<string>();
@@ -158,6 +159,8 @@ export class TrialRunner {
     };
     try {
       await (release === undefined ? run() : level.deployRelease(run));
+    } catch (error) {
+      return { sequence: { level: levelName, start, steps }, violations: trial.violations, error: inspect(error) };
     } finally {
       project.remove();
       await level.close();

@@ -22,10 +22,14 @@ export class StackFile {
     return Object.fromEntries(entries.map(([key, value]) => [key.replace(KEY_PREFIX, ""), value]));
   }
 
-  /** Keeps the encryption salt that Pulumi has written. */
   set settings(settings: JsonObject) {
+    this.writeCopy(this.path, settings);
+  }
+
+  /** Writes other settings to a file, together with the encryption salt that Pulumi has written. */
+  writeCopy(path: string, settings: JsonObject): void {
     const config = Object.fromEntries(Object.entries(settings).map(([key, value]) => [KEY_PREFIX + key, value]));
-    writeFileSync(this.path, stringify({ ...this.#read(), config }, { aliasDuplicateObjects: false, version: "1.1" }));
+    writeFileSync(path, stringify({ ...this.#read(), config }, { aliasDuplicateObjects: false, version: "1.1" }));
   }
 
   edit(edits: readonly TreeEdit[]): void {

@@ -5,12 +5,13 @@ import type { CommandResult } from "./command.ts";
 import type { Coverage } from "./coverage.ts";
 import { runDeployment } from "./deployStep.ts";
 import { causePodFault } from "./faults.ts";
+import { staysOnMachine } from "./generator/edits.ts";
 import { History } from "./history.ts";
 import type { Level } from "./levels/level.ts";
 import { NewStack } from "./observations/newStack.ts";
 import { PodEvents } from "./observations/podEvents.ts";
 import { type PrintedPlan, readPlan } from "./observations/printedPlan.ts";
-import { isBroker, isNode, listKind, listNodePods } from "./observations/snapshot.ts";
+import { isBroker, isNode, keyOf, listKind, listNodePods } from "./observations/snapshot.ts";
 import type { Project } from "./project.ts";
 import { checkAccess } from "./properties/access.ts";
 import { checkConvergence } from "./properties/convergence.ts";
@@ -176,7 +177,10 @@ export class Trial {
       case "deploy":
         return runDeployment(this, step);
       case "edit":
-        project.file.edit(step.edits);
+        // Advice and stored sequences have not passed the generator's check.
+        if (staysOnMachine(withEdits(project.file.settings, step.edits), this.level.hasContainers))
+          project.file.edit(step.edits);
+        else this.#options.report("The following edit is left out, because the stack would contact another host.");
         return {};
       case "revert":
         project.file.settings = history[`${step.to}File`];
@@ -233,6 +237,7 @@ export class Trial {
       "kafka",
       `--limits=memory=${memory}`,
     );
+    this.history.editedObjects.add(keyOf(set));
     await settle(this.level, this.observation.snapshot);
     this.project.file.edit([{ path: ["kafka", "resources", "limits", "memory"], value: memory }]);
     return { victims: await causePodFault(this.level, { kind: "deletePod", pod: pod.metadata.name }) };

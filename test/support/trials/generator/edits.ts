@@ -42,6 +42,10 @@ const toLocalValue = (value: unknown): unknown =>
 const isBounded = (path: readonly string[], value: unknown): boolean =>
   typeof value !== "number" || value <= LARGE_NUMBER || /port|bytes|rate/i.test(path.join());
 
+/** A version number is also a valid host name, which would not lead to this machine. */
+const isMisplacedVersion = (path: readonly string[], value: unknown): boolean =>
+  /"\d+\.\d+\.\d+"/.test(JSON.stringify(value)) && !/version$/i.test(path.join());
+
 function load(file: JsonObject): Settings | undefined {
   try {
     return loadSettings(file, { today: new Date().toISOString().slice(0, 10) }).settings;
@@ -59,7 +63,23 @@ const leavesMachine = (settings: Settings, hasContainers: boolean): boolean =>
   backupBucket.isEnabled(settings) ||
   (hasContainers && (settings.backup.enabled || settings.tieredStorage.bucket !== null));
 
+/** A file that the rules refuse contacts no host. */
+export function staysOnMachine(file: JsonObject, hasContainers: boolean): boolean {
+  const settings = load(file);
+  return settings === undefined || !leavesMachine(settings, hasContainers);
+}
+
 const listImages = (settings: Settings): string[] => stackImages(settings).map(({ image }) => image);
+
+const listNamespaces = ({ namespace, clients, teams }: Settings): string[] => [
+  namespace.name,
+  ...Object.keys(clients.namespaces),
+  ...Object.values(teams?.items ?? {}).flatMap(({ namespaces }) => namespaces),
+];
+
+/** The local cluster pulls no image, and its other namespaces belong to other stacks. */
+const fitsLocalCluster = (before: Settings, after: Settings): boolean =>
+  [listImages, listNamespaces].every((list) => list(after).every((item) => list(before).includes(item)));
 
 export class EditGenerator {
   readonly #random: Random;
@@ -121,7 +141,8 @@ export class EditGenerator {
    */
   #findValidEdits(file: JsonObject, { path, values }: SettingEdit, mayAddContext: boolean): TreeEdit[] {
     const bounded = values.filter(
-      (value) => isBounded(path, value) && !isDeepStrictEqual(value, getAtPath(file, path)),
+      (value) =>
+        isBounded(path, value) && !isMisplacedVersion(path, value) && !isDeepStrictEqual(value, getAtPath(file, path)),
     );
     // The first values are the options of an enum, or are close to the current value.
     const ordered = this.#random.chance(0.8)
@@ -139,11 +160,7 @@ export class EditGenerator {
       candidates.find((edits) => {
         const after = load(withEdits(file, edits));
         if (after === undefined || leavesMachine(after, this.#hasContainers)) return false;
-        // The local cluster pulls no image.
-        return (
-          !this.#hasContainers ||
-          (before !== undefined && listImages(after).every((image) => listImages(before).includes(image)))
-        );
+        return !this.#hasContainers || (before !== undefined && fitsLocalCluster(before, after));
       }) ?? []
     );
   }

@@ -15,7 +15,7 @@ export const USERS = ["shop", "partner"] as const;
 export const BASE_SETTINGS: SettingsInput = {
   preset: "none",
   environment: "dev",
-  namespace: { name: "trial" },
+  namespace: { name: "generated-trial" },
   security: { mode: "scram-tls" },
   kafka: {
     replicas: 3,
@@ -41,7 +41,7 @@ export const BASE_SETTINGS: SettingsInput = {
       partner: { roles: [{ role: "consumer", prefixes: ["orders"] }], state: "present" },
     },
   },
-  clients: { namespaces: { "trial-app": { create: true } } },
+  clients: { namespaces: { "generated-trial-app": { create: true } } },
 };
 
 const [OLDER_KAFKA, NEWER_KAFKA] = EMBEDDED_VERSIONS.kafka;

@@ -31,7 +31,9 @@ export async function startApiLevel(): Promise<Level> {
       for (const [key, text] of Object.entries(data)) {
         if (text.startsWith('{"loss"') && !isUsed) approvedLosses.push((JSON.parse(text) as { loss: string }).loss);
         if (!/^(?:absent$|locked$|login |allow )/m.test(text)) continue;
-        const granted = /^locked$/m.test(text) ? [] : text.split("\n").filter((line) => /^(?:login|allow) /.test(line));
+        const granted = /^locked$/m.test(text)
+          ? []
+          : text.split("\n").filter((line) => /^(?:login|account|allow) /.test(line));
         access.set(key, new Set(granted));
       }
       if (data["id"] !== undefined) usedApprovals.add(data["id"]);
@@ -73,7 +75,10 @@ export async function startApiLevel(): Promise<Level> {
     setSlowJobs: (isSlow) => {
       hasSlowJobs = isSlow;
     },
-    runCronJob: ({ metadata }) => runRepairProgram(cloud, metadata.namespace ?? ""),
+    runCronJob: ({ metadata }) =>
+      runRepairProgram(cloud, metadata.namespace ?? "")
+        .catch(ignoreStatus(404))
+        .then((run) => run ?? { succeeded: false, log: "An object that the repair's pod needs is missing." }),
     observeKafka: () =>
       Promise.resolve({
         state: { access: new Map(access), topics: new Map() },

@@ -9,6 +9,8 @@ export interface TopicState {
   readonly retentionMs: number;
   readonly retentionBytes: number;
   readonly cleanupPolicy: readonly string[];
+  /** Whether the topic has more replicas than `min.insync.replicas`. */
+  readonly hasSpareReplica: boolean;
 }
 
 export interface KafkaState {

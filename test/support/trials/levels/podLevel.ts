@@ -10,8 +10,8 @@ import { KafkaObserver } from "../observations/kafkaObserver.ts";
 import { hasCondition, hasEnded, type LiveObject, listKind, takeSnapshot } from "../observations/snapshot.ts";
 import type { Level } from "./level.ts";
 
-/** The namespaces of the starting stacks, and the name that generated settings give to another namespace. */
-const OWN_NAMESPACE = /^(?:trial(?:-|$)|other$)/;
+/** The level deletes these namespaces, so no other stack may have such a name. */
+const OWN_NAMESPACE = /^generated-trial(?:-|$)/;
 const CRON_JOB_SECONDS = 900;
 
 const isOwnNamespace = (name: string): boolean => OWN_NAMESPACE.test(name);

@@ -52,8 +52,8 @@ const describeError = (error: unknown): string =>
       ].join(" ")
     : "";
 
-/** A rotation alternates between `shop` and `shop.2`. */
-const userOf = (username: string): string => username.replace(/\.2$/, "");
+/** A rotation alternates between `shop` and `shop.2`, and a client certificate has the name `cert:shop:1`. */
+const userOf = (username: string): string => username.replace(/^cert:(.*):\d+$/, "$1").replace(/\.2$/, "");
 
 export class KafkaObserver {
   readonly #api: ApiClient;
@@ -170,6 +170,8 @@ export class KafkaObserver {
         retentionMs: readLimit("retention.ms"),
         retentionBytes: readLimit("retention.bytes"),
         cleanupPolicy: read("cleanup.policy").split(","),
+        hasSpareReplica:
+          (topics.get(resourceName)?.partitions[0]?.replicas.length ?? 0) > Number(read("min.insync.replicas")),
       };
       if (state.retentionMs < LASTING_RETENTION_MS || Number.isFinite(state.retentionBytes))
         this.#expiringTopics.add(state.id);

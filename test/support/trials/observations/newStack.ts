@@ -3,7 +3,7 @@
  * previewed, in an empty cluster. Its objects are then applied to the running ones as a dry run, so that the API server
  * fills in its defaults, and removes the fields that the new stack lacks.
  */
-import { isJsonObject } from "../../../../components/shared/settings/path.ts";
+import { getAtPath, isJsonObject, type TreeEdit } from "../../../../components/shared/settings/path.ts";
 import { type ApiClient, type Manifest, manifestPath } from "../../clouds/apiClient.ts";
 import { sharedCloud } from "../../clouds/imitatedCloud.ts";
 import type { Project } from "../project.ts";
@@ -28,6 +28,16 @@ const HIDDEN_VALUES: readonly unknown[] = ["04da6b54-80e4-46f7-96ec-b56ff0331ba9
 /** Pods and claims belong to their workloads, and a Job's name depends on what was deployed before. */
 const IGNORED_KINDS = ["Pod", "PersistentVolumeClaim", "Job"];
 
+/** The settings of "Defaults that only new stacks get" in docs/upgrading.md. The new stack gets the running stack's values. */
+const KEPT_DEFAULTS = [
+  "coordination.quorum",
+  "podDefaults",
+  "namespace.podUser",
+  "rackAwareness.strict",
+  "repair.enabled",
+  ...["controllers", "zookeeper", "ksqldb"].map((section) => `${section}.storage.class`),
+];
+
 export class NewStack {
   readonly #project: Project;
   #env: Promise<Record<string, string>> | undefined;
@@ -43,7 +53,8 @@ export class NewStack {
       KUBECONFIG: cloud.kubeconfigPath(),
     }));
     const env = await this.#env;
-    const { code, stdout } = await this.#project.startPulumi(["preview", "--json"], env).result;
+    const file = this.#project.copyFile(await this.#readKeptDefaults());
+    const { code, stdout } = await this.#project.startPulumi(["preview", "--json", "--config-file", file], env).result;
     if (code !== 0) {
       log(`A new stack cannot have this file: ${/error: .*/.exec(stdout)?.[0] ?? stdout}`);
       return undefined;
@@ -51,6 +62,16 @@ export class NewStack {
     return (JSON.parse(stdout) as { steps: PreviewStep[] }).steps.flatMap(({ op, newState }) =>
       op === "create" && newState?.type.startsWith("kubernetes:") && newState.inputs ? newState.inputs : [],
     );
+  }
+
+  async #readKeptDefaults(): Promise<TreeEdit[]> {
+    const { stdout } = await this.#project.startPulumi(["stack", "output", "appliedShape"]).result;
+    const { settings } = this.#project.file;
+    return KEPT_DEFAULTS.flatMap((name) => {
+      const [path, line] = [name.split("."), stdout.split("\n").find((each) => each.startsWith(`${name} = `))];
+      const value: unknown = JSON.parse(line?.slice(`${name} = `.length) ?? "null");
+      return value === null || getAtPath(settings, path) !== undefined ? [] : [{ path, value }];
+    });
   }
 }
 

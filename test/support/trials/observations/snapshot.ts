@@ -62,7 +62,7 @@ export const keyOf = ({
 export const isPartOfPlatform = ({ metadata }: LiveObject): boolean =>
   metadata.labels?.[PART_OF_LABEL] === "kafka-platform";
 
-/** @param isOwnNamespace selects the namespaces of the trial. Cluster-wide objects are selected by their label. */
+/** @param isOwnNamespace selects the namespaces of the trial. The name of a cluster-wide object begins with its namespace. */
 export async function takeSnapshot(api: ApiClient, isOwnNamespace: (name: string) => boolean): Promise<Snapshot> {
   const lists = Object.entries(KINDS).flatMap(([apiVersion, kinds]) =>
     kinds.map(async (kind) => {
@@ -73,7 +73,7 @@ export async function takeSnapshot(api: ApiClient, isOwnNamespace: (name: string
   );
   const objects = (await Promise.all(lists))
     .flat()
-    .filter(({ kind, metadata }) => kind.startsWith("Cluster") || isOwnNamespace(metadata.namespace ?? metadata.name));
+    .filter(({ metadata }) => isOwnNamespace(metadata.namespace ?? metadata.name));
   return new Map(objects.map((object) => [keyOf(object), object]));
 }
 

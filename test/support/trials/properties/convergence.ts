@@ -60,7 +60,8 @@ export const checkConvergence: PropertyCheck = async ({ deployment, after }, tri
 
   // A manual change stays until its object is updated, and until then every plan must mention the object.
   const isMentioned = (key: string): boolean =>
-    second.output.includes(key.replace(/ .*\//, " ")) || /no longer has .* more\./.test(second.output);
+    new RegExp(`${key.replace(/ .*\//, " ")}(?![\\w-])`).test(second.output) ||
+    /no longer has .* more\./.test(second.output);
   const differences =
     objects === undefined || isWaiting ? undefined : await compareWithNewStack(level.api, after.snapshot, objects);
   coverage.countComparison(differences !== undefined);

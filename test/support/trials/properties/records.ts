@@ -15,7 +15,7 @@ function describeLoss(before: TopicState, after: TopicState | undefined): string
   return added && `got the cleanup policy ${added}`;
 }
 
-export const checkRecords: PropertyCheck = ({ step, before, after }, { history }) => {
+export const checkRecords: PropertyCheck = ({ step, deployment, before, after }, { history }) => {
   const confirmed = [...history.confirmedLosses];
   const { state, lostRecords, approvedLosses } = after.kafka;
   // The plan lists a lower default of the brokers once, instead of each topic that somebody has created by hand.
@@ -27,7 +27,11 @@ export const checkRecords: PropertyCheck = ({ step, before, after }, { history }
   const lostClaims = listKind(before.snapshot, "PersistentVolumeClaim").filter(
     (claim) => after.snapshot.get(keyOf(claim))?.metadata.uid !== claim.metadata.uid,
   );
+  const listedLosses = deployment?.end === "finished" ? deployment.plan.losses : [];
   return [
+    ...listedLosses
+      .filter((line) => !confirmed.includes(line))
+      .map((line) => `The deployment has finished with a loss that nobody confirmed: ${line}`),
     ...approvedLosses
       .filter((line) => !confirmed.includes(line))
       .map((line) => `The reconcile Job may cause a loss that nobody confirmed: ${line}`),

@@ -1,6 +1,6 @@
 /** Checks that a refused deployment, a preview and an edit of the stack file change nothing. */
 import { isDeepStrictEqual } from "node:util";
-import { listChanges } from "../observations/snapshot.ts";
+import { hasEnded, keyOf, listChanges, listKind } from "../observations/snapshot.ts";
 import type { PropertyCheck } from "./property.ts";
 
 const CRASH = /^.*\b(?:TypeError|ReferenceError|RangeError|ObjectGenerationError)\b.*$/m;
@@ -15,9 +15,14 @@ export const checkRefusal: PropertyCheck = ({ step, deployment, before, after },
     ([key]) => !trial.mayBeRepaired(key) && !REPAIR_REPORT.test(key),
   );
   const [old, current] = [before.kafka.state, after.kafka.state];
+  // A scheduled run of the drift check may undo a manual change in Kafka.
+  const hasDriftRun = listKind(after.snapshot, "Job").some(
+    (job) =>
+      job.metadata.name.includes("-drift-") && !hasEnded(before.snapshot.get(keyOf(job)) ?? { ...job, status: {} }),
+  );
   return [
     ...changes.map(([, change]) => `Nothing was deployed, but ${change}.`),
-    ...(old && current && !isDeepStrictEqual(old, current)
+    ...(old && current && !hasDriftRun && !isDeepStrictEqual(old, current)
       ? ["Nothing was deployed, but Kafka's topics or users changed."]
       : []),
     // A step is written into the file once it is confirmed, and another deployment can still come in between.

@@ -33,7 +33,7 @@ export const checkReplicas: PropertyCheck = (
     (topic) => !isDrain && !deployment?.plan.text.includes(topic),
   );
   const lowTopics = isDrain
-    ? after.kafka.topicsBelowMinIsr.filter((topic) => !topic.startsWith("manual"))
+    ? after.kafka.topicsBelowMinIsr.filter((topic) => after.kafka.state?.topics.get(topic)?.hasSpareReplica)
     : unannounced;
   return [
     ...unsafeStops,

@@ -1,4 +1,6 @@
 /** Compares the verdict of `status` with what the trial sees in the cluster. */
+import { isDeepStrictEqual } from "node:util";
+import { getAtPath } from "../../../../components/shared/settings/path.ts";
 import {
   hasCondition,
   isNode,
@@ -59,8 +61,13 @@ export function listTroubles({ history, observation }: Trial, snapshot: Snapshot
   ];
 }
 
+const NAMING_PATHS = [["namespace", "name"], ["names"]];
+
 /** In these states, either verdict is accepted, because the trial cannot tell whether anything needs attention. */
-const isInDoubt = ({ history }: Trial, snapshot: Snapshot): boolean =>
+const isInDoubt = ({ history, project }: Trial, snapshot: Snapshot): boolean =>
+  NAMING_PATHS.some(
+    (path) => !isDeepStrictEqual(getAtPath(project.file.settings, path), getAtPath(history.acceptedFile, path)),
+  ) ||
   history.isUnfinished === "perhaps" ||
   history.editedObjects.size > 0 ||
   listKind(snapshot, "Job").some((job) => hasCondition(job, "Failed"));
