@@ -11,7 +11,10 @@ type Commands = Pick<StatusContext, "kubectl">;
 
 export const BACKUP_TITLES = { metadata: "backup", records: "archive of records" } as const;
 
-export function findProblems(facts: StatusFacts, { kubectl }: Commands): StatusFinding[] {
+export function findProblems(
+  facts: StatusFacts,
+  { kubectl, command }: Pick<StatusContext, "kubectl" | "command">,
+): StatusFinding[] {
   const { nodes, quorums, partitions, throttling, certificates, backups, components, checkedAt } = facts;
   const problems: StatusFinding[] = [];
   const report = (message: string, command?: string): void => {
@@ -56,9 +59,10 @@ export function findProblems(facts: StatusFacts, { kubectl }: Commands): StatusF
   }
   for (const { kind, cronJob } of backups.filter(({ overdue }) => overdue))
     report(`The scheduled ${BACKUP_TITLES[kind]} is overdue.`, kubectl(`describe cronjob ${cronJob}`));
-  for (const { name } of components.filter(({ ready }) => ready === 0)) {
+  for (const { name, replicas } of components.filter(({ ready }) => ready === 0)) {
     const effect = isConnectorRestartsName(name) ? ", so failed connectors are not restarted" : "";
-    report(`${name} has no ready pod${effect}.`, kubectl("get pods"));
+    if (replicas === 0) report(`${name} has been scaled down to no pods${effect}.`, command("up"));
+    else report(`${name} has no ready pod${effect}.`, kubectl("get pods"));
   }
   return problems;
 }

@@ -1,4 +1,5 @@
-/** Checks that Services, ConfigMaps and Secrets exist. It requests only their metadata. */
+/** Checks that the needed objects exist. Of Services, ConfigMaps and Secrets, it requests only the metadata. */
+import type { KubernetesObject } from "@kubernetes/client-node";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
@@ -40,7 +41,11 @@ async function findMissingInNamespace(
   const listNames = async (
     selector: { labelSelector: string } | { fieldSelector: string },
   ): Promise<Set<string | undefined>> => {
-    const request = kubernetes.metadata[`listNamespaced${kind}`]({ namespace, ...selector });
+    const query = { namespace, ...selector };
+    const request: Promise<{ readonly items: readonly KubernetesObject[] }> =
+      kind === "Deployment" || kind === "StatefulSet"
+        ? kubernetes.apps[`listNamespaced${kind}`](query)
+        : kubernetes.metadata[`listNamespaced${kind}`](query);
     const { items } = await request.catch(explainForbidden(`list ${kind.toLowerCase()}s`, namespace));
     return new Set(items.map(({ metadata }) => metadata?.name));
   };

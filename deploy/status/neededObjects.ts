@@ -1,4 +1,4 @@
-/** Lists the Services, ConfigMaps and Secrets that the platform's pods and its clients need. */
+/** Lists the platform's workloads, and the Services, ConfigMaps and Secrets that its pods and its clients need. */
 import type { V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
@@ -7,7 +7,7 @@ import { componentSpecsForSettings, ignoreObjectGenerationError } from "../../st
 import type { Deployment, ObjectReference } from "./deployed.ts";
 import { nodeRoleOf, type Workloads } from "./workloads.ts";
 
-const NEEDED_KINDS = ["Service", "ConfigMap", "Secret"] as const;
+const NEEDED_KINDS = ["Service", "ConfigMap", "Secret", "Deployment", "StatefulSet"] as const;
 export type NeededKind = (typeof NEEDED_KINDS)[number];
 
 export interface NeededObject extends ObjectReference {

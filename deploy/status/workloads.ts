@@ -6,6 +6,7 @@ import { IMAGE_CHECK_APP } from "../../components/shared/labels.ts";
 import { hasZooKeeperCertificate } from "../../components/zookeeper/ensembleTls.ts";
 import { usesTls } from "../../kafka/security/modes.ts";
 import { HOUR_MS } from "../../kafka/values/units.ts";
+import { isScaledByHand } from "../../stacks/state/livePods/sets.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
 import { listPlatformCertificates, PLATFORM_SELECTOR } from "../cluster/network/certificates.ts";
 import type { StatusContext } from "./context.ts";
@@ -88,12 +89,12 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
 function listComponents(workloads: readonly (V1Deployment | V1StatefulSet)[]): ComponentStatus[] {
   return workloads
     .filter((workload) => nodeRoleOf(workload) === undefined && !workload.metadata?.name?.startsWith(IMAGE_CHECK_APP))
+    .filter((workload) => workload.spec?.replicas || isScaledByHand(workload))
     .map(({ metadata, spec, status }) => ({
       name: metadata?.name ?? "",
       ready: status?.readyReplicas ?? 0,
       replicas: spec?.replicas ?? 0,
-    }))
-    .filter(({ replicas }) => replicas > 0);
+    }));
 }
 
 function listBackups(cronJobs: readonly V1CronJob[], brokers: string): BackupStatus[] {

@@ -42,7 +42,7 @@ function listPods(objects: readonly LiveKubernetesObject[]): V1Pod[] {
   return pods as V1Pod[];
 }
 
-function isScaledByHand({ metadata }: LiveKubernetesObject): boolean {
+export function isScaledByHand({ metadata }: Pick<LiveKubernetesObject, "metadata">): boolean {
   const entries = (metadata?.managedFields ?? []).filter(isProvider);
   return entries.length > 0 && !entries.some(({ fieldsV1 }) => getField(getField(fieldsV1, "f:spec"), "f:replicas"));
 }
