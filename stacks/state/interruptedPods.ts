@@ -113,11 +113,12 @@ export function planPodChangesWithHistory(
     if (!newSet || wanted === 0) return planned;
     const all = interruptedAttempts(newSet, previous, next).filter(({ replicas }) => replicas > 0);
     const started = Math.min(wanted, Math.max(0, ...all.map(({ replicas }) => replicas)));
-    const left = rolledOut[name]?.manualSize;
+    const size = rolledOut[name]?.manualSize;
     const change = {
       ...planned,
       ...(started > existing && { started }),
-      ...(left !== undefined && left < Math.min(existing, wanted) && { left }),
+      ...(size !== undefined && size < Math.min(existing, wanted) && { left: size }),
+      ...(size !== undefined && size > Math.max(existing, wanted) && { scaledUpTo: size }),
     };
     const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
     const attempts = all.filter(({ digest }) => digest !== running);

@@ -32,6 +32,8 @@ export interface PodSetChange {
   readonly started?: number;
   /** The number of pods that are left, if somebody has scaled the set down. The others start again instead of restarting. */
   readonly left?: number;
+  /** The number of pods that exist, if somebody has scaled the set up beyond both sizes. The additional pods are removed. */
+  readonly scaledUpTo?: number;
   /** The claims of the removed brokers. They are listed only for a stack with pools, where their names vary. */
   readonly keptClaims?: readonly string[];
   /** Set if brokers of other pools keep running while these brokers restart. */
@@ -158,8 +160,12 @@ function changedLogLevels(before: AppliedSettingsByPath, after: AppliedSettingsB
 
 /** Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live. */
 export function formatRestartPlan(changes: readonly PodSetChange[]): string[] {
-  const isUnchanged = ({ restart, live, interruption, left, replicas: [before, after] }: PodSetChange) =>
-    !restart && left === undefined && interruption === undefined && live.length === 0 && before === after;
+  const isUnchanged = ({ restart, live, interruption, left, scaledUpTo, replicas: [before, after] }: PodSetChange) =>
+    !restart &&
+    (left ?? scaledUpTo) === undefined &&
+    interruption === undefined &&
+    live.length === 0 &&
+    before === after;
   return changes.every(isUnchanged) ? [] : changes.flatMap(formatPodSetChange);
 }
 
@@ -177,6 +183,7 @@ function formatPodSetChange({
   replicas: [before, after],
   started,
   left,
+  scaledUpTo,
   keptClaims = [],
   hasOtherPools,
   batchSize,
@@ -195,13 +202,14 @@ function formatPodSetChange({
   const addition = `${after - before === 1 ? "is" : "are"} added${started === undefined ? "" : CONDITIONS.continued}`;
   const pace = batchSize ? `one first and then up to ${batchSize} at a time that share no partition` : "one at a time";
   const how = remaining > 1 ? `restart, ${pace}` : hasOtherPools ? "restarts" : "restarts, with downtime";
-  const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
+  const existing = scaledUpTo ?? before;
+  const removal = existing - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const manualCondition = hasManualFix ? ", unless a manual change has done so" : "";
   const condition = interruption === undefined ? manualCondition : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
     ...(after > before ? [`${label}: ${podRange(before, after)} ${addition}`] : []),
-    ...(after < before ? [`${label}: ${podRange(after, before)} ${removal}`] : []),
+    ...(after < existing ? [`${label}: ${podRange(after, existing)} ${removal}`] : []),
     ...(keptClaims.length > 0 ? [`  claims that stay: ${keptClaims.join(", ")}`] : []),
     ...(left === undefined ? [] : [`${label}: ${podRange(left, kept)} ${start}`]),
     ...(restart && remaining > 0 ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`] : []),
@@ -210,6 +218,8 @@ function formatPodSetChange({
       ? [`${label}: no restart; the interrupted deployment has already applied`, ...reasons]
       : []),
     ...(live.length > 0 ? [`${label}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
-    ...(!restart && !interruption && live.length === 0 && before === after ? [formatNoRestart(label)] : []),
+    ...(!restart && !interruption && live.length === 0 && before === after && existing === after
+      ? [formatNoRestart(label)]
+      : []),
   ];
 }

@@ -107,6 +107,10 @@ describe("a StatefulSet that was scaled down by hand", () => {
       "brokers: kafka-2 starts again after a manual scale-down",
       "brokers: kafka-0 to kafka-1 restart, one at a time, because of",
     ]);
+    assert.deepEqual(headings(scaledTo(4)), [
+      "brokers: kafka-3 is removed, but its volume stays",
+      "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
+    ]);
   });
 
   it("has its stopped pods in the warning about pods that are down, but not the pods that the deployment adds", () => {
