@@ -1,6 +1,6 @@
 /** Reads the last deployment from the Pulumi state: its progress, settings and objects, and the multi-step changes under way. */
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
-import { parseAppliedOutput } from "../../stacks/state/read.ts";
+import { IDENTITY_RESOURCE_NAME, parseAppliedOutput, SECRET_PATCH_TYPE } from "../../stacks/state/read.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { loadRunningStackSettings } from "../stackSettings.ts";
 import { describeNextStep, readProcedureStatuses, stepCommandOf } from "../steps/statuses.ts";
@@ -59,12 +59,19 @@ export async function readDeployment(context: StatusContext, options: EngineOpti
 const isInPlatformComponent = ({ urn }: ExportedResource): boolean =>
   urn.split("::")[2]?.startsWith("kafka:index:") === true;
 
+const isIdentitySecret = ({ urn }: ExportedResource): boolean =>
+  urn.endsWith(`::${SECRET_PATCH_TYPE}::${IDENTITY_RESOURCE_NAME}`);
+
 export const listPlatformObjects = (resources: readonly ExportedResource[]): ObjectReference[] =>
-  resources.filter(isInPlatformComponent).flatMap(({ type, id = "", external, delete: isReplaced }) => {
-    const [provider, , kind = ""] = type.split(":");
-    const [namespace = "", name] = id.split("/");
-    return provider !== "kubernetes" || name === undefined || external || isReplaced ? [] : [{ kind, namespace, name }];
-  });
+  resources
+    .filter((resource) => isInPlatformComponent(resource) || isIdentitySecret(resource))
+    .flatMap(({ type, id = "", external, delete: isReplaced }) => {
+      const [provider, , kind = ""] = type.replace(/Patch$/, "").split(":");
+      const [namespace = "", name] = id.split("/");
+      return provider !== "kubernetes" || name === undefined || external || isReplaced
+        ? []
+        : [{ kind, namespace, name }];
+    });
 
 /** Each component lists its children in the output `objects`, which a refresh leaves unchanged. */
 function listDroppedResources(resources: readonly ExportedResource[]): string[] {

@@ -15,7 +15,7 @@ import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
 import type { RolledOutTemplates } from "./livePods/sets.ts";
 import { type ComparedObject, findConflicts } from "./manualEdits/conflicts.ts";
-import { findUnlistedObjects } from "./manualEdits/missingObjects.ts";
+import { findMissingIdentitySecret, findUnlistedObjects } from "./manualEdits/missingObjects.ts";
 import {
   type DesiredObject,
   indexObjects,
@@ -85,7 +85,8 @@ export async function findManualChanges(
   try {
     const labelled = await list(settings);
     const unlisted = await findUnlistedObjects(desired, labelled, stored);
-    [live, missing] = [[...labelled, ...unlisted.unlabelled], unlisted.missing];
+    live = [...labelled, ...unlisted.unlabelled];
+    missing = [...unlisted.missing, ...(await findMissingIdentitySecret(previous, settings, labelled))];
   } catch (error) {
     // An update would fail with a conflict if it sent the replicas of an autoscaler that the state knows.
     const storedScaling = planDeploymentScaling(previous, settings, stored, stored);

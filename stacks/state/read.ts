@@ -376,7 +376,7 @@ export function resolveProgress(
 }
 
 const STASH_TYPE = "pulumi:index:Stash";
-const SECRET_PATCH_TYPE = "kubernetes:core/v1:SecretPatch";
+export const SECRET_PATCH_TYPE = "kubernetes:core/v1:SecretPatch";
 const CERT_MANAGER_RELEASE_TYPE =
   "kafka:index:KafkaCertManager$kubernetes-cert-manager:index:CertManager$kubernetes:helm.sh/v3:Release";
 const RANDOM_ID_TYPE = "kafka:index:KafkaClusterId$random:index/randomId:RandomId";

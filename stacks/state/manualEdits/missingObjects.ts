@@ -1,4 +1,7 @@
 /** Finds the objects that Pulumi takes for existing although somebody has deleted them. Only a refresh recreates those. */
+import type { Settings } from "../../../components/settings.ts";
+import { identitySecretName } from "../identity.ts";
+import type { PreviousUpdate } from "../read.ts";
 import {
   type DesiredObject,
   indexObjects,
@@ -32,6 +35,19 @@ export async function findUnlistedObjects(
     missing: searched.filter((object) => !foundByKey.has(keyOfObject(object))),
     unlabelled: unlisted.flatMap((object) => foundByKey.get(keyOfObject(object)) ?? []),
   };
+}
+
+/** The identity Secret has no label and belongs to no component, so it is looked up by its name. */
+export async function findMissingIdentitySecret(
+  previous: PreviousUpdate,
+  { names, namespace }: Settings,
+  live: LiveObjects,
+): Promise<readonly DesiredObject[]> {
+  if (!previous.drawn?.hasSecret) return [];
+  const [name, manifest] = [identitySecretName(names.brokers), { metadata: { labels: {} } }];
+  const secret = { kind: "Secret", name, namespace: namespace.name, manifest, ignoredPaths: [] };
+  const { searched = [], found = [] } = (await live.findByName?.([secret])) ?? {};
+  return found.length === 0 ? searched : [];
 }
 
 function withStoredDigest(object: DesiredObject, stored: readonly LiveKubernetesObject[]): DesiredObject[] {
