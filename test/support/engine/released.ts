@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type * as deploy from "../../../deploy/index.ts";
-import { buildFolderOnce, cacheFolder, cacheKey } from "../../../local/cache.ts";
+import { buildFolderOnce, cacheFolder, cacheKey, withCacheLock } from "../../../local/cache.ts";
 import { runHostCommand } from "../../../local/run.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../paths.ts";
@@ -32,9 +32,12 @@ async function installSdks(release: string): Promise<string> {
   });
   const packages = versions.filter(([name]) => SDKS.includes(name)).map((entry) => entry.join("@"));
   const folder = join(cacheFolder(), "tools", cacheKey("released", "sdks", packages));
-  await buildFolderOnce(folder, async (prefix) => {
+  const install = async (prefix: string): Promise<void> => {
     await runHostCommand("npm", ["install", "--prefix", prefix, "--no-audit", "--ignore-scripts", ...packages]);
-  });
+  };
+  await withCacheLock(join(cacheFolder(), "locks", "released-sdks"), console.log, () =>
+    buildFolderOnce(folder, install),
+  );
   return join(folder, "node_modules");
 }
 

@@ -3,6 +3,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { inspect } from "node:util";
 import fc from "fast-check";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { checkOutRelease, RELEASES, type ReleasedProgram } from "../engine/released.ts";
@@ -160,6 +161,7 @@ export class TrialRunner {
     try {
       await (release === undefined ? run() : level.deployRelease(run));
     } catch (error) {
+      report(`The trial could not continue: ${getErrorMessage(error)}`);
       return { sequence: { level: levelName, start, steps }, violations: trial.violations, error: inspect(error) };
     } finally {
       project.remove();

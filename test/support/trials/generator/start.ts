@@ -67,13 +67,17 @@ const CLIENT_CERTIFICATES: SettingsInput = {
 };
 
 /** An odd seed starts from a stack of the previous release. */
-export const generateStart = (random: Random, seed: number): Start => ({
-  settings: merge(
-    BASE_SETTINGS,
-    LAYOUTS[random.weighted({ combined: 3, dedicated: 3, older: 2, zookeeper: 2 })],
-    random.chance(0.2) ? UNATTENDED : {},
-    random.chance(0.25) ? CLIENT_CERTIFICATES : {},
-  ),
-  window: random.weighted({ none: 5, closed: 4, open: 1 }),
-  isFromRelease: seed % 2 === 1,
-});
+export function generateStart(random: Random, seed: number): Start {
+  const layout = LAYOUTS[random.weighted({ combined: 3, dedicated: 3, older: 2, zookeeper: 2 })];
+  return {
+    settings: merge(
+      BASE_SETTINGS,
+      layout,
+      random.chance(0.2) ? UNATTENDED : {},
+      // Additional listeners need Kafka 4.
+      random.chance(0.4) && layout.kafka.version === NEWER_KAFKA ? CLIENT_CERTIFICATES : {},
+    ),
+    window: random.weighted({ none: 5, closed: 4, open: 1 }),
+    isFromRelease: seed % 2 === 1,
+  };
+}
