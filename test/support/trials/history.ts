@@ -1,9 +1,10 @@
 /** What a user knows from the earlier steps of a trial. The properties use it instead of the product's own records. */
 import { isDeepStrictEqual } from "node:util";
-import type { JsonObject } from "../../../components/shared/settings/path.ts";
+import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
 import type { KafkaState } from "./levels/level.ts";
 import { subjectOf } from "./observations/printedPlan.ts";
 import { isReady, listChanges, listNodePods, type Snapshot } from "./observations/snapshot.ts";
+import { MANUAL_FIX_PATH } from "./steps.ts";
 import type { Deployment, Transition } from "./transition.ts";
 
 export class History {
@@ -23,6 +24,8 @@ export class History {
   hasBegunRestart = false;
   /** The keys of the objects with a manual change that may still be in place. */
   readonly editedObjects = new Set<string>();
+  /** The memory limit of each StatefulSet whose only manual change is a fix that the user means to keep. */
+  readonly #manualFixes = new Map<string, string>();
   /** The lines of the losses that the user has confirmed, and that may still take place. */
   readonly confirmedLosses = new Set<string>();
   /** Kafka's state when it last responded, and the users whose revocation the plans have listed since then. */
@@ -38,9 +41,17 @@ export class History {
     this.previousFile = file;
   }
 
+  noteManualFix(key: string, memory: string): void {
+    if (!this.editedObjects.has(key) || this.#manualFixes.has(key)) this.#manualFixes.set(key, memory);
+    this.editedObjects.add(key);
+  }
+
   /** Notes what the user has seen and done in a step, before its properties are checked. */
   begin({ step, deployment, before, after }: Transition): void {
-    if (step.kind === "kubectl" && step.object !== undefined) this.editedObjects.add(step.object);
+    if (step.kind === "kubectl" && step.object !== undefined) {
+      this.editedObjects.add(step.object);
+      this.#manualFixes.delete(step.object);
+    }
     if (deployment === undefined || deployment.end === "refused") return;
     const { plan, end } = deployment;
     const allowed = (deployment.settings["allowDataLoss"] ?? []) as readonly string[];
@@ -52,6 +63,7 @@ export class History {
     if (end === "finished") {
       this.isUnfinished = false;
       this.deployed = after.snapshot;
+      this.#adoptManualFixes(deployment);
     } else if (listChanges(before.snapshot, after.snapshot).size > 0) this.isUnfinished = true;
     else this.isUnfinished ||= "perhaps";
   }
@@ -65,6 +77,14 @@ export class History {
     this.kafka = after.kafka.state;
     this.listedUsers.clear();
     if (deployment?.end === "finished") this.#forgetConfirmations(deployment);
+  }
+
+  /** A fix that a deployed stack file contains is no longer a manual change, even if it waits for a window. */
+  #adoptManualFixes({ settings }: Deployment): void {
+    for (const [key, memory] of this.#manualFixes) {
+      if (getAtPath(settings, MANUAL_FIX_PATH) === memory) this.editedObjects.delete(key);
+      else if (this.#manualFixes.delete(key)) this.editedObjects.add(key);
+    }
   }
 
   #forgetConfirmations({ plan }: Deployment): void {

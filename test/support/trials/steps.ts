@@ -74,6 +74,9 @@ export interface Sequence {
 /** A longer run consists of several sequences, because a long sequence takes too long to shorten. */
 export const SEQUENCE_LENGTH = 25;
 
+/** The setting that the step `manualFix` changes. */
+export const MANUAL_FIX_PATH = ["kafka", "resources", "limits", "memory"];
+
 const STACK_PLACEHOLDER = "<stack>";
 
 /** Inserts the stack's name, which is the first argument of every command. */

@@ -24,7 +24,7 @@ import { checkStatus, listTroubles } from "./properties/status.ts";
 import { recover } from "./recovery.ts";
 import { settle } from "./settle.ts";
 import { windowEdit } from "./stackFile.ts";
-import { formatStep, type Start, type Step } from "./steps.ts";
+import { formatStep, MANUAL_FIX_PATH, type Start, type Step } from "./steps.ts";
 import type { Effects, Observation, Transition } from "./transition.ts";
 
 export interface TrialOptions {
@@ -237,9 +237,9 @@ export class Trial {
       "kafka",
       `--limits=memory=${memory}`,
     );
-    this.history.editedObjects.add(keyOf(set));
+    this.history.noteManualFix(keyOf(set), memory);
     await settle(this.level, this.observation.snapshot);
-    this.project.file.edit([{ path: ["kafka", "resources", "limits", "memory"], value: memory }]);
+    this.project.file.edit([{ path: MANUAL_FIX_PATH, value: memory }]);
     return { victims: await causePodFault(this.level, { kind: "deletePod", pod: pod.metadata.name }) };
   }
 }
