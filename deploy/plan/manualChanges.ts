@@ -4,7 +4,9 @@ import type { OperationResult, Step } from "../engine/results.ts";
 import { changedResources } from "./objectChanges.ts";
 
 const isStepOf = ({ kind, name, namespace }: ObjectReference, step: Step): boolean =>
-  step.type.endsWith(`:${kind}`) && name === step.objectName && (namespace ?? step.namespace) === step.namespace;
+  step.type.replace(/Patch$/, "").endsWith(`:${kind}`) &&
+  name === step.objectName &&
+  (namespace ?? step.namespace) === step.namespace;
 
 export function findUndoneChanges({ platformPlans = [] }: OperationResult, step: Step): ManualChange[] {
   if (step.op !== "update" && step.op !== "replace") return [];

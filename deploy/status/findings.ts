@@ -59,9 +59,10 @@ export function findProblems(
   }
   for (const { kind, cronJob } of backups.filter(({ overdue }) => overdue))
     report(`The scheduled ${BACKUP_TITLES[kind]} is overdue.`, kubectl(`describe cronjob ${cronJob}`));
+  const restore = facts.repair?.state === "paused" ? command("resume") : command("up", "--refresh");
   for (const { name, replicas } of components.filter(({ ready }) => ready === 0)) {
     const effect = isConnectorRestartsName(name) ? ", so failed connectors are not restarted" : "";
-    if (replicas === 0) report(`${name} has been scaled down to no pods${effect}.`, command("up"));
+    if (replicas === 0) report(`${name} has been scaled down to no pods${effect}.`, restore);
     else report(`${name} has no ready pod${effect}.`, kubectl("get pods"));
   }
   return problems;

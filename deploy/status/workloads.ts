@@ -1,12 +1,16 @@
 /** Reads the platform's Kubernetes objects, and derives the components, certificates, backups and running changes. */
 import type { V1CronJob, V1Deployment, V1Job, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
 import { backupObjectNames } from "../../components/backup/location.ts";
+import type { Settings } from "../../components/settings.ts";
 import { maxHoursBetweenRuns } from "../../components/shared/alert.ts";
 import { IMAGE_CHECK_APP } from "../../components/shared/labels.ts";
 import { hasZooKeeperCertificate } from "../../components/zookeeper/ensembleTls.ts";
 import { usesTls } from "../../kafka/security/modes.ts";
 import { HOUR_MS } from "../../kafka/values/units.ts";
+import { getField } from "../../stacks/apiServer/fieldValues.ts";
+import { ignoreObjectGenerationError } from "../../stacks/contents.ts";
 import { isScaledByHand } from "../../stacks/state/livePods/sets.ts";
+import { listDesiredObjects } from "../../stacks/state/manualEdits/objects.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
 import { listPlatformCertificates, PLATFORM_SELECTOR } from "../cluster/network/certificates.ts";
 import type { StatusContext } from "./context.ts";
@@ -72,7 +76,7 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
     deployments,
     jobs,
     cronJobs,
-    components: listComponents([...deployments, ...statefulSets]),
+    components: listComponents([...deployments, ...statefulSets], settings),
     certificates: certificates.map(({ metadata: { name }, status }) => ({
       name,
       expiresAt: status?.notAfter ?? null,
@@ -86,10 +90,16 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
   };
 }
 
-function listComponents(workloads: readonly (V1Deployment | V1StatefulSet)[]): ComponentStatus[] {
+/** A component that the stack file switches off may keep its workload, without pods. */
+const isSwitchedOff = ({ metadata }: V1Deployment | V1StatefulSet, settings: Settings): boolean =>
+  ignoreObjectGenerationError(() => listDesiredObjects(settings)).some(
+    ({ name, manifest }) => name === metadata?.name && getField(manifest.spec, "replicas") === 0,
+  );
+
+function listComponents(workloads: readonly (V1Deployment | V1StatefulSet)[], settings: Settings): ComponentStatus[] {
   return workloads
     .filter((workload) => nodeRoleOf(workload) === undefined && !workload.metadata?.name?.startsWith(IMAGE_CHECK_APP))
-    .filter((workload) => workload.spec?.replicas || isScaledByHand(workload))
+    .filter((workload) => workload.spec?.replicas || (isScaledByHand(workload) && !isSwitchedOff(workload, settings)))
     .map(({ metadata, spec, status }) => ({
       name: metadata?.name ?? "",
       ready: status?.readyReplicas ?? 0,

@@ -110,15 +110,16 @@ export function planPodChangesWithHistory(
     const { label, name } = planned;
     const [existing, wanted] = planned.replicas;
     const [oldSet, newSet] = [findPodSet(before, label), findPodSet(next, label)];
-    if (!newSet || wanted === 0) return planned;
+    const size = rolledOut[name]?.manualSize;
+    const scaleUp = size !== undefined && size > existing && { scaledUpTo: size };
+    if (!newSet || wanted === 0) return { ...planned, ...scaleUp };
     const all = interruptedAttempts(newSet, previous, next).filter(({ replicas }) => replicas > 0);
     const started = Math.min(wanted, Math.max(0, ...all.map(({ replicas }) => replicas)));
-    const size = rolledOut[name]?.manualSize;
     const change = {
       ...planned,
       ...(started > existing && { started }),
       ...(size !== undefined && size < Math.min(existing, wanted) && { left: size }),
-      ...(size !== undefined && size > Math.max(existing, wanted) && { scaledUpTo: size }),
+      ...scaleUp,
     };
     const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
     const attempts = all.filter(({ digest }) => digest !== running);

@@ -45,7 +45,7 @@ export interface ManualChanges extends DeploymentScaling {
   readonly missingObjects: readonly ObjectReference[];
   /** One warning that lists the missing objects for users of plain `pulumi`, or none. */
   readonly missingObjectWarnings: readonly SettingsProblem[];
-  /** Whether brokers or controllers were added by hand. They must be drained before their StatefulSet is scaled down again. */
+  /** Whether nodes were added by hand. Kafka's nodes must be drained before their StatefulSet is scaled down again. */
   readonly hasExtraNodes: boolean;
 }
 
@@ -108,7 +108,8 @@ export async function findManualChanges(
     const withoutRestart = waitingSets.includes(name) ? "waiting" : "deferred";
     const outcome: ManualChangeOutcome =
       nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : withoutRestart;
-    const sizeOutcome = extra.has(name) ? "drained" : stopped.some((set) => set.name === name) ? "started" : outcome;
+    const isDrained = extra.has(name) && nodeSet?.role !== "zookeeper";
+    const sizeOutcome = isDrained ? "drained" : stopped.some((set) => set.name === name) ? "started" : outcome;
     for (const conflict of conflicts) {
       if (kind === "Deployment" && conflict.path === REPLICAS_PATH && scaling.runningReplicas[name]?.isKept) continue;
       const isNodeCount = kind === "StatefulSet" && conflict.path === REPLICAS_PATH;
@@ -150,7 +151,7 @@ function formatTitle(
   return namespace !== undefined && isElsewhere ? `${kind} ${name} in namespace ${namespace}` : `${kind} ${name}`;
 }
 
-/** Returns the Kafka StatefulSets that have more pods than both the previous and the new settings specify. */
+/** Returns the StatefulSets of nodes that have more pods than both the previous and the new settings specify. */
 function setsWithExtraNodes(
   previous: PreviousUpdate,
   settings: Settings,
@@ -159,10 +160,9 @@ function setsWithExtraNodes(
   const extra = new Set<string>();
   const pools = listBrokerSets(settings);
   for (const { role, name, replicas } of describePodSets(settings)) {
-    if (role === "zookeeper") continue;
     const set = live.find(({ kind, metadata }) => kind === "StatefulSet" && metadata?.name === name);
     const pool = pools.find(({ statefulSet }) => statefulSet === name)?.name;
-    const section = role !== "brokers" ? ["controllers"] : pool === undefined ? ["kafka"] : ["kafka", "pools", pool];
+    const section = role !== "brokers" ? [role] : pool === undefined ? ["kafka"] : ["kafka", "pools", pool];
     const applied = Number(readAppliedValue(previous.applied, formatSettingPath([...section, "replicas"])));
     const running = Number(getAtPath(set, ["spec", "replicas"]));
     if (running > Math.max(replicas, applied || 0)) extra.add(name);

@@ -32,7 +32,7 @@ export interface PodSetChange {
   readonly started?: number;
   /** The number of pods that are left, if somebody has scaled the set down. The others start again instead of restarting. */
   readonly left?: number;
-  /** The number of pods that exist, if somebody has scaled the set up beyond both sizes. The additional pods are removed. */
+  /** The number of pods that exist, if somebody has scaled the set up. */
   readonly scaledUpTo?: number;
   /** The claims of the removed brokers. They are listed only for a stack with pools, where their names vary. */
   readonly keptClaims?: readonly string[];
@@ -180,7 +180,7 @@ const CONDITIONS = {
 function formatPodSetChange({
   label,
   name,
-  replicas: [before, after],
+  replicas: [deployed, after],
   started,
   left,
   scaledUpTo,
@@ -193,23 +193,23 @@ function formatPodSetChange({
   interruption,
   hasManualFix,
 }: PodSetChange): string[] {
+  const before = scaledUpTo ?? deployed;
   if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
     to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
   const kept = Math.min(before, after);
-  const remaining = left ?? started ?? kept;
+  const remaining = left ?? Math.max(started ?? 0, kept);
   const start = `${kept - remaining === 1 ? "starts" : "start"} again after a manual scale-down`;
   const addition = `${after - before === 1 ? "is" : "are"} added${started === undefined ? "" : CONDITIONS.continued}`;
   const pace = batchSize ? `one first and then up to ${batchSize} at a time that share no partition` : "one at a time";
   const how = remaining > 1 ? `restart, ${pace}` : hasOtherPools ? "restarts" : "restarts, with downtime";
-  const existing = scaledUpTo ?? before;
-  const removal = existing - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
+  const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const manualCondition = hasManualFix ? ", unless a manual change has done so" : "";
   const condition = interruption === undefined ? manualCondition : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
     ...(after > before ? [`${label}: ${podRange(before, after)} ${addition}`] : []),
-    ...(after < existing ? [`${label}: ${podRange(after, existing)} ${removal}`] : []),
+    ...(after < before ? [`${label}: ${podRange(after, before)} ${removal}`] : []),
     ...(keptClaims.length > 0 ? [`  claims that stay: ${keptClaims.join(", ")}`] : []),
     ...(left === undefined ? [] : [`${label}: ${podRange(left, kept)} ${start}`]),
     ...(restart && remaining > 0 ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`] : []),
@@ -218,8 +218,6 @@ function formatPodSetChange({
       ? [`${label}: no restart; the interrupted deployment has already applied`, ...reasons]
       : []),
     ...(live.length > 0 ? [`${label}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
-    ...(!restart && !interruption && live.length === 0 && before === after && existing === after
-      ? [formatNoRestart(label)]
-      : []),
+    ...(!restart && !interruption && live.length === 0 && before === after ? [formatNoRestart(label)] : []),
   ];
 }

@@ -1,4 +1,4 @@
-title: "status reports a component that is scaled down or deleted, and `up` starts it again"
+title: "status reports a component that is scaled down or deleted, and its advice starts the component again"
 level: api
 start:
   settings:
@@ -16,6 +16,6 @@ start:
   isFromRelease: false
 steps:
   - { kind: kubectl, object: Deployment generated-trial/kafka-ui, words: [ -n, generated-trial, scale, deployment/kafka-ui, --replicas=0 ] }
-  - { kind: deploy, way: yes, words: [ up ] }
+  - { kind: recover }
   - { kind: kubectl, object: Deployment generated-trial/kafka-ui, words: [ -n, generated-trial, delete, deployment/kafka-ui, --wait=false ] }
   - { kind: deploy, way: yes, words: [ up ] }

@@ -113,6 +113,18 @@ describe("a StatefulSet that was scaled down by hand", () => {
     ]);
   });
 
+  it("has a restart, and no addition, in the plan for a pod that somebody has added before the stack file did", () => {
+    const changes = planPodChangesIfKnown(
+      deployed(OLD),
+      settings(heap("800m", 5)),
+      readRolledOutTemplates(scaledTo(4)),
+    );
+    assert.deepEqual(
+      formatRestartPlan(changes ?? []).filter((line) => line.startsWith("brokers: ")),
+      ["brokers: kafka-4 is added", "brokers: kafka-0 to kafka-3 restart, one at a time, because of"],
+    );
+  });
+
   it("has its stopped pods in the warning about pods that are down, but not the pods that the deployment adds", () => {
     const [warning = ""] = formatDownPodWarnings(deployed(OLD), settings(heap("700m", 4)), scaledTo(1));
     assert.match(
