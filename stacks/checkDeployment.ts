@@ -79,6 +79,8 @@ export interface CheckedDeployment {
   readonly fixedObjects: readonly LiveKubernetesObject[];
   /** The unchanged objects in Pulumi's state. The list is empty unless the deploy library has found them reliable. */
   readonly storedObjects: readonly LiveKubernetesObject[];
+  /** How many deployments had found an unfinished predecessor before this one. */
+  readonly lastResumed: number | undefined;
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
 }
@@ -270,6 +272,7 @@ async function runChecks(
       : undefined,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
     storedObjects: request.isStateReliable === true ? selectUnchangedObjects(previous, settings, stored) : [],
+    lastResumed: previous.record?.resumed,
     podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets, needsWindow }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,

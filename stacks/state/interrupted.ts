@@ -10,6 +10,7 @@
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
+import { type ComponentSpec, mapKubernetesObjects, withIgnoredChanges } from "../../components/shared/objects.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
 import { withDeploymentHistory } from "./history.ts";
@@ -165,12 +166,25 @@ export function resumedMetadata<M extends Metadata>(kind: string, metadata: M, r
   if (resumed === 0 || NEVER_FORCED_KINDS.includes(kind)) return metadata;
   // The old Job may still be running, and a Job is immutable, so it gets a new name.
   if (kind === "Job") return { ...metadata, name: `${metadata.name}-${resumed}` };
-  // If the provider waits for a condition, it may store the annotations of an earlier watch event. `ignoreRewrittenFields`
-  // hides that difference, but the provider can ignore a key with a slash only if the key also has a dot.
   const { annotations = {} } = metadata;
-  const key = "pulumi.com/waitFor" in annotations ? "kafka-platform/resumed.count" : "kafka-platform/resumed";
+  const key = WAIT_ANNOTATION in annotations ? AWAITED_COUNT_ANNOTATION : "kafka-platform/resumed";
   return { ...metadata, annotations: { ...annotations, [key]: String(resumed) } };
 }
+
+const WAIT_ANNOTATION = "pulumi.com/waitFor";
+/** The provider can ignore a key with a slash only if the key also has a dot. */
+const AWAITED_COUNT_ANNOTATION = "kafka-platform/resumed.count";
+
+/**
+ * Keeps the count of {@link forceFullUpdate} from showing as a change after the deployment that has sent it. If the
+ * provider waits for a condition, it may store the annotations of an earlier watch event.
+ */
+export const ignoreResumedCount = (specs: readonly ComponentSpec[]): ComponentSpec[] =>
+  mapKubernetesObjects(specs, (object) =>
+    WAIT_ANNOTATION in (object.annotations ?? {})
+      ? withIgnoredChanges(object, [`metadata.annotations["${AWAITED_COUNT_ANNOTATION}"]`])
+      : object,
+  );
 
 /**
  * Gives a StatefulSet or Deployment a new generation without restarting a pod, by adding a second to `minReadySeconds`

@@ -1,4 +1,5 @@
 /** Runs a deployment in one of the ways in which users deploy, together with its fault. */
+import { readFileSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import type { CommandResult, RunningCommand } from "./command.ts";
 import { causeJobFault, causePodFault, waitForMoment } from "./faults.ts";
@@ -85,11 +86,13 @@ export async function runDeployment(trial: Trial, step: DeployStep): Promise<Eff
       case "sameDeployment":
         happened.second = await project.run(...words, "--yes");
         return;
-      case "otherDeployment":
+      case "otherDeployment": {
+        const bytes = readFileSync(project.file.path);
         project.file.edit(what.edits);
         await trial.run({ kind: "deploy", way: "yes", words: ["up", "--allow-data-loss"] });
-        project.file.settings = fileBefore;
+        writeFileSync(project.file.path, bytes);
         return;
+      }
       default:
         happened.victims = await causePodFault(level, what);
     }

@@ -69,7 +69,9 @@ export class NewStack {
     const { settings } = this.#project.file;
     return KEPT_DEFAULTS.flatMap((name) => {
       const [path, line] = [name.split("."), stdout.split("\n").find((each) => each.startsWith(`${name} = `))];
-      const value: unknown = JSON.parse(line?.slice(`${name} = `.length) ?? "null");
+      const stored: unknown = JSON.parse(line?.slice(`${name} = `.length) ?? "null");
+      // A running quorum without a kind is static.
+      const value = stored ?? (name === "coordination.quorum" ? "static" : null);
       return value === null || getAtPath(settings, path) !== undefined ? [] : [{ path, value }];
     });
   }
