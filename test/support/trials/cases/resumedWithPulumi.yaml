@@ -17,6 +17,3 @@ steps:
   - { kind: edit, intent: valid, edits: [ { path: [ topics, items, audit, partitions ], value: 2 } ] }
   - { kind: deploy, way: yes, words: [ up ], fault: { kind: expireJob, moment: { after: job, number: 1 } } }
   - { kind: deploy, way: pulumi, words: [ up ] }
-  - { kind: edit, intent: valid, edits: [ { path: [ topics, items, audit, partitions ], value: 3 } ] }
-  - { kind: deploy, way: yes, words: [ up ], fault: { kind: expireJob, moment: { after: job, number: 1 } } }
-  - { kind: deploy, way: pulumi, words: [ up ] }

@@ -3,7 +3,7 @@ import { WAIT_FOR_READY } from "../../../../components/certificates/clusterCas.t
 import { deferred } from "../../../../components/shared/deferred.ts";
 import type { ComponentSpec } from "../../../../components/shared/objects.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { resumedMetadata } from "../../../../stacks/state/interrupted.ts";
+import { ignoreResumedCount, resumedMetadata } from "../../../../stacks/state/interrupted.ts";
 import { ignoreRewrittenFields, selectUnchangedObjects } from "../../../../stacks/state/rewrittenFields.ts";
 import { settings } from "../../../support/settings/deployments.ts";
 
@@ -92,6 +92,8 @@ describe("the fields that the cluster has rewritten", () => {
     const [spec] = ignoreRewrittenFields(STACK, specs, [stored], 1);
     const ignoreChanges = ['metadata.annotations["kafka-platform/resumed.count"]'];
     assert.deepEqual(spec?.objects, [{ ...certificate, options: { ignoreChanges } }]);
+    // Under plain `pulumi`, the stored objects are not used.
+    assert.deepEqual(ignoreResumedCount(specs), [spec]);
   });
 
   it("do not exist in a cluster that only adds defaults", () => {
