@@ -1,5 +1,6 @@
 /** Decides what makes a platform unhealthy, and what is only a warning. */
 import { isConnectorRestartsName } from "../../components/connect/autoRestart.ts";
+import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../kafka/values/messageText.ts";
 import { formatBytes, HOUR_MS } from "../../kafka/values/units.ts";
@@ -59,10 +60,15 @@ export function findProblems(
   }
   for (const { kind, cronJob } of backups.filter(({ overdue }) => overdue))
     report(`The scheduled ${BACKUP_TITLES[kind]} is overdue.`, kubectl(`describe cronjob ${cronJob}`));
-  const restore = facts.repair?.state === "paused" ? command("resume") : command("up", "--refresh");
+  const restoreReplicas = (name: string): string => {
+    const up = command("up", "--refresh");
+    if (facts.repair?.state !== "paused") return up;
+    // The repair restores the replicas of a Deployment, but never those of a StatefulSet.
+    return name === SHARED_SERVICES.ksqldb.app ? `${command("resume")} && ${up}` : command("resume");
+  };
   for (const { name, replicas } of components.filter(({ ready }) => ready === 0)) {
     const effect = isConnectorRestartsName(name) ? ", so failed connectors are not restarted" : "";
-    if (replicas === 0) report(`${name} has been scaled down to no pods${effect}.`, restore);
+    if (replicas === 0) report(`${name} has been scaled down to no pods${effect}.`, restoreReplicas(name));
     else report(`${name} has no ready pod${effect}.`, kubectl("get pods"));
   }
   return problems;

@@ -143,6 +143,22 @@ describe("status", () => {
       assert.match(formatStatus(result), /^Recent repairs\n {2}3h ago: Service kafka\/kafka was missing.*\n\n/m);
     });
 
+    it("advises `resume` for a component that was scaled down during a pause, and also `up` for a StatefulSet", async () => {
+      const scaledDown = (name: string) => ({
+        metadata: { name, labels: labelsOf(name), managedFields: [{ manager: "pulumi-kubernetes-1a2b3c4d" }] },
+        spec: { template: {}, replicas: 0 },
+      });
+      api.objects["configmaps"] = [paused];
+      api.objects["deployments"] = [scaledDown("kafka-ui")];
+      api.objects["statefulsets"] = [...(api.objects["statefulsets"] ?? []), scaledDown("ksqldb")];
+      schedule(false);
+      const resume = "npx kafka-platform resume shop --local";
+      assert.deepEqual(
+        (await read()).problems.map(({ command }) => command),
+        [resume, `${resume} && npx kafka-platform up shop --refresh --local`],
+      );
+    });
+
     it("shows since when the repair waits for a deployment", async () => {
       const managedFields = [{ time: inMs(-2 * HOUR_MS) }];
       const marker = { metadata: { name: "kafka-deployment", managedFields }, data: { revision: "2" } };
