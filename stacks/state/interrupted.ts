@@ -173,18 +173,24 @@ export function resumedMetadata<M extends Metadata>(kind: string, metadata: M, r
 
 const WAIT_ANNOTATION = "pulumi.com/waitFor";
 /** The provider can ignore a key with a slash only if the key also has a dot. */
-const AWAITED_COUNT_ANNOTATION = "kafka-platform/resumed.count";
+export const AWAITED_COUNT_ANNOTATION = "kafka-platform/resumed.count";
+export const AWAITED_COUNT_PATH = `metadata.annotations["${AWAITED_COUNT_ANNOTATION}"]`;
 
 /**
  * Keeps the count of {@link forceFullUpdate} from showing as a change after the deployment that has sent it. If the
  * provider waits for a condition, it may store the annotations of an earlier watch event.
+ * @param lastResumed the count of the previous deployment
  */
-export const ignoreResumedCount = (specs: readonly ComponentSpec[]): ComponentSpec[] =>
-  mapKubernetesObjects(specs, (object) =>
-    WAIT_ANNOTATION in (object.annotations ?? {})
-      ? withIgnoredChanges(object, [`metadata.annotations["${AWAITED_COUNT_ANNOTATION}"]`])
-      : object,
+export function ignoreResumedCount(
+  specs: readonly ComponentSpec[],
+  resumed: number,
+  lastResumed: number | undefined,
+): readonly ComponentSpec[] {
+  if (resumed === 0 || resumed !== lastResumed) return specs;
+  return mapKubernetesObjects(specs, (object) =>
+    WAIT_ANNOTATION in (object.annotations ?? {}) ? withIgnoredChanges(object, [AWAITED_COUNT_PATH]) : object,
   );
+}
 
 /**
  * Gives a StatefulSet or Deployment a new generation without restarting a pod, by adding a second to `minReadySeconds`

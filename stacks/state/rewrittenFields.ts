@@ -12,7 +12,7 @@ import { ignoreObjectGenerationError } from "../contents.ts";
 import { copySettings, listChangedSettings } from "../maintenance/changedSettings.ts";
 import { REPLICAS_PATH } from "./autoscaling.ts";
 import { previousSettings } from "./foreignObjects.ts";
-import { resumedMetadata, resumedSpec } from "./interrupted.ts";
+import { AWAITED_COUNT_ANNOTATION, AWAITED_COUNT_PATH, resumedMetadata, resumedSpec } from "./interrupted.ts";
 import { indexObjects, keyOfObject, type LiveKubernetesObject, listDesiredObjects } from "./manualEdits/objects.ts";
 import type { PreviousUpdate } from "./read.ts";
 
@@ -26,12 +26,23 @@ function listRewrittenPaths(declared: unknown, seen: unknown, path: string, name
   });
 }
 
-/** The claim templates of a StatefulSet are left out, because they keep their first values after the volumes have grown. */
-function comparedFields(object: unknown, keepsReplicas: boolean): { metadata: object; spec: object } {
+/**
+ * The claim templates of a StatefulSet are left out, because they keep their first values after the volumes have grown.
+ * @param ignoredPaths the object's `ignoreChanges`. The stored inputs do not follow the program at these paths.
+ */
+function comparedFields(object: unknown, ignoredPaths: readonly string[] = []): { metadata: object; spec: object } {
   const [metadata, spec] = [getField(object, "metadata"), getField(object, "spec")];
+  const annotations = {
+    ...(getField(metadata, "annotations") as object),
+    ...(ignoredPaths.includes(AWAITED_COUNT_PATH) && { [AWAITED_COUNT_ANNOTATION]: undefined }),
+  };
   return {
-    metadata: { labels: getField(metadata, "labels") ?? {}, annotations: getField(metadata, "annotations") ?? {} },
-    spec: { ...(spec as object), volumeClaimTemplates: undefined, ...(keepsReplicas && { replicas: undefined }) },
+    metadata: { labels: getField(metadata, "labels") ?? {}, annotations },
+    spec: {
+      ...(spec as object),
+      volumeClaimTemplates: undefined,
+      ...(ignoredPaths.includes(REPLICAS_PATH) && { replicas: undefined }),
+    },
   };
 }
 
@@ -52,7 +63,7 @@ export function selectUnchangedObjects(
   const unchanged = new Map(indexObjects(stored));
   for (const object of ignoreObjectGenerationError(() => listDesiredObjects(oldSettings))) {
     const key = keyOfObject(object);
-    const [before, after] = [object.manifest.spec, specs.get(key)].map((spec) => comparedFields({ spec }, false));
+    const [before, after] = [object.manifest.spec, specs.get(key)].map((spec) => comparedFields({ spec }));
     if (!containsValue(before, after)) unchanged.delete(key);
   }
   return [...unchanged.values()];
@@ -61,7 +72,7 @@ export function selectUnchangedObjects(
 /**
  * Returns the specs with `ignoreChanges` for the rewritten fields. An object that has changed gets none, so its
  * update applies all values and undoes manual changes, as the plan says.
- * @param specs the result of `ignoreKeptReplicas`
+ * @param specs the result of `ignoreKeptReplicas` and `ignoreResumedCount`
  * @param stored the result of {@link selectUnchangedObjects}. Pass none unless the library's request has `isStateReliable`.
  * @param resumed see `forceFullUpdate` in stacks/state/interrupted.ts
  */
@@ -78,11 +89,10 @@ export function ignoreRewrittenFields(
     const metadata = resumedMetadata(kind, { name, labels, annotations }, resumed);
     const seen = storedByKey.get([kind, plainNamespaceName(namespace), metadata.name].join());
     if (seen === undefined) return object;
-    const keepsReplicas = options?.ignoreChanges?.includes(REPLICAS_PATH) === true;
     const spec = resumedSpec(kind, getField(body, "spec") ?? {}, resumed);
-    const declared = comparedFields({ metadata, spec }, keepsReplicas);
-    const returned = comparedFields(seen, keepsReplicas);
-    const sent = comparedFields(getField(seen, "__inputs"), keepsReplicas);
+    const declared = comparedFields({ metadata, spec }, options?.ignoreChanges);
+    const returned = comparedFields(seen, options?.ignoreChanges);
+    const sent = comparedFields(getField(seen, "__inputs"), options?.ignoreChanges);
     const paths = (["metadata", "spec"] as const).flatMap((key) =>
       listRewrittenPaths(declared[key], returned[key], key, key),
     );

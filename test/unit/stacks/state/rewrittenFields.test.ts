@@ -83,17 +83,34 @@ describe("the fields that the cluster has rewritten", () => {
     assert.deepEqual(ignoredPaths(specOf(deferred("image")), rewritten), ["spec.replicas"]);
   });
 
-  it("include the stale annotation of a resumed Certificate, under a key that the provider can ignore", () => {
-    const body = { apiVersion: "cert-manager.io/v1", kind: "Certificate", spec: {} };
+  describe("of a Certificate in a stack that has resumed a deployment", () => {
+    const COUNT_PATH = 'metadata.annotations["kafka-platform/resumed.count"]';
+    const body = { apiVersion: "cert-manager.io/v1", kind: "Certificate", spec: { duration: "2160h" } };
     const certificate = { kind: "CustomResource", id: "a", name: "a", labels: {}, body, ...WAIT_FOR_READY };
-    const metadata = { name: "a", namespace: STACK.namespace.name, ...WAIT_FOR_READY };
-    const stored = { ...body, metadata, __inputs: { metadata: resumedMetadata("Certificate", metadata, 1) } };
     const specs = [{ id: "a", type: "a", objects: [certificate] }] as unknown as ComponentSpec[];
-    const [spec] = ignoreRewrittenFields(STACK, specs, [stored], 1);
-    const ignoreChanges = ['metadata.annotations["kafka-platform/resumed.count"]'];
-    assert.deepEqual(spec?.objects, [{ ...certificate, options: { ignoreChanges } }]);
-    // Under plain `pulumi`, the stored objects are not used.
-    assert.deepEqual(ignoreResumedCount(specs), [spec]);
+    const metadata = { name: "a", namespace: STACK.namespace.name, ...WAIT_FOR_READY };
+    const ignoredIn = ([spec]: readonly ComponentSpec[]): unknown =>
+      spec?.objects.map((object) => ("body" in object ? object.options?.ignoreChanges : object))[0];
+    const ignoredAfter = (sentMetadata: object, resumed: number): unknown => {
+      const stored = { ...body, metadata, spec: { duration: "720h" }, __inputs: { ...body, metadata: sentMetadata } };
+      return ignoredIn(ignoreRewrittenFields(STACK, ignoreResumedCount(specs, resumed, 1), [stored], resumed));
+    };
+
+    it("are ignored together with the stale count, under a key that the provider can ignore", () => {
+      assert.deepEqual(ignoredAfter(resumedMetadata("Certificate", metadata, 1), 1), [COUNT_PATH, "spec.duration"]);
+    });
+
+    it("are ignored if the count was never sent, because an earlier release resumed the deployment", () => {
+      assert.deepEqual(ignoredAfter(metadata, 1), [COUNT_PATH, "spec.duration"]);
+    });
+
+    it("are applied with the new count when the next deployment is resumed", () => {
+      assert.equal(ignoredAfter(resumedMetadata("Certificate", metadata, 1), 2), undefined);
+    });
+
+    it("include the stale count under plain `pulumi`, which does not use the stored objects", () => {
+      assert.deepEqual(ignoredIn(ignoreResumedCount(specs, 1, 1)), [COUNT_PATH]);
+    });
   });
 
   it("do not exist in a cluster that only adds defaults", () => {
