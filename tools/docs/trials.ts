@@ -1,15 +1,11 @@
-/** Renders the properties of the generated trials, and the results of their long runs in test/plan.yaml. */
+/** Renders the properties of the generated trials, and the results of their long run in test/trials.yaml. */
 import { join } from "node:path";
 import { PROPERTIES } from "../../test/support/trials/properties/property.ts";
-import { SEQUENCE_LENGTH } from "../../test/support/trials/steps.ts";
-import { readPlan } from "../testPlan/plan.ts";
+import { LEVEL_NAMES, type LevelName } from "../../test/support/trials/steps.ts";
+import { countPassedSteps, readTrialResults } from "../testPlan/trialResults.ts";
 import { renderMarkdownTable } from "./table.ts";
 
-const LONG_RUNS = {
-  "endurance/trialsOnNewStacks": "Without containers, from a new stack",
-  "endurance/trialsOnReleasedStacks": "Without containers, from a stack of the previous release",
-  "endurance/trialsOnPods": "On pods, from both kinds of stack",
-};
+const LEVEL_TITLES: Readonly<Record<LevelName, string>> = { api: "Without containers", pods: "On pods" };
 
 export const renderTrialProperties = (): string =>
   renderMarkdownTable(
@@ -18,11 +14,14 @@ export const renderTrialProperties = (): string =>
   );
 
 export function renderTrialRuns(): string {
-  const plan = readPlan(join(import.meta.dirname, "..", ".."));
-  const rows = Object.entries(LONG_RUNS).map(([name, title]) => {
-    const run = plan.find((entry) => entry.name === name)?.last;
-    if (run === undefined || run.modified) return [title, "Not run yet", "–", "–"];
-    return [title, String(run.passed * SEQUENCE_LENGTH), String(run.failed ?? 0), `\`${run.commit}\``];
+  const { requiredSteps, sequences } = readTrialResults(join(import.meta.dirname, "..", ".."));
+  const rows = LEVEL_NAMES.map((level) => {
+    const recorded = sequences.filter((sequence) => sequence.level === level);
+    const failed = recorded.filter((sequence) => sequence.failed).length;
+    const counts = [requiredSteps[level] ?? 0, countPassedSteps(recorded), recorded.length - failed, failed];
+    const commits = new Set(recorded.map(({ commit }) => `\`${commit}\``));
+    return [LEVEL_TITLES[level], ...counts.map((count) => count.toLocaleString("en")), [...commits].join(", ") || "–"];
   });
-  return renderMarkdownTable(["Run", "Steps in sequences that passed", "Sequences that failed", "Commit"], rows);
+  const headings = ["Level", "Required steps", "Passed steps", "Passed sequences", "Failed sequences", "Commit"];
+  return renderMarkdownTable(headings, rows);
 }

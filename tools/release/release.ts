@@ -6,6 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseChangelog, UNRELEASED_HEADING } from "../../cli/release/changelog.ts";
 import { runGit } from "../../cli/release/run.ts";
+import { assertTrialsPassed } from "../testPlan/trialResults.ts";
 import { assertTestedSincePreviousRelease } from "./gate.ts";
 
 interface Manifest {
@@ -69,6 +70,8 @@ export async function createRelease(cwd: string, version: string): Promise<strin
   }
   if (!isCommitted) assertReleasable(cwd, version);
   assertTestedSincePreviousRelease(cwd);
+  // The release's own commit changes only the version, which no trial can have seen.
+  assertTrialsPassed(cwd, (await gitInProject("log", "-1", "--format=%s")) === subject ? "HEAD~" : "HEAD");
   if (!isCommitted) await commitRelease(cwd, version, subject);
   // By default git would drop the entry's headings as comments.
   await gitInProject(

@@ -11,9 +11,10 @@ import {
 import { gitOutput } from "./git.ts";
 import { mochaPatternOf, PLAN_FILE, type PlanEntry, type TestRun, tierOf } from "./plan.ts";
 import { runCommand } from "./runCommand.ts";
+import { TRIAL_RESULTS_FILE } from "./trialResults.ts";
 
 /** The files to which a run writes its own results. A change to them is not a change to the code under test. */
-const RESULT_FILES = [PLAN_FILE, "tools/docs/alertTimes.json"];
+const RESULT_FILES = [PLAN_FILE, TRIAL_RESULTS_FILE, "tools/docs/alertTimes.json"];
 const MOCHA = join(import.meta.dirname, "../../node_modules/mocha/bin/mocha.js");
 
 /** The tiers that `npm run release` waits for, because a CI run has time for only some of their files. */

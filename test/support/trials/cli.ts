@@ -3,6 +3,8 @@
 import "../offline.ts";
 import { randomInt } from "node:crypto";
 import { Command, InvalidArgumentError, Option } from "commander";
+import { startRecording, TRIAL_RESULTS_FILE } from "../../../tools/testPlan/trialResults.ts";
+import { projectPath } from "../paths.ts";
 import { readCase } from "./failures.ts";
 import { TrialRunner } from "./runner.ts";
 import { LEVEL_NAMES, type LevelName, SEQUENCE_LENGTH } from "./steps.ts";
@@ -15,6 +17,7 @@ interface Flags {
   readonly replay?: string;
   readonly release?: string;
   readonly keepGoing?: boolean;
+  readonly record?: boolean;
 }
 
 function parseCount(text: string): number {
@@ -38,17 +41,29 @@ const flags = new Command("npm run test:trials --")
   .option("--replay <file>", "take the steps of a stored sequence instead")
   .option("--release <commit>", "test a released commit instead of the checkout")
   .option("--keep-going", "continue after a violation, without shortening the sequence")
+  .addOption(
+    new Option("--record", `use new seeds, and add each sequence's result to ${TRIAL_RESULTS_FILE}`).conflicts([
+      "seed",
+      "replay",
+      "release",
+    ]),
+  )
   .parse()
   .opts<Flags>();
 
 const { replay, level, seed, steps, keepGoing } = flags;
+const record = flags.record ? startRecording(projectPath()) : undefined;
 const runner = new TrialRunner(flags);
 const failures: (string | undefined)[] = [];
 try {
   if (replay !== undefined) failures.push(await runner.replay("replay", readCase(replay)));
   else {
-    for (let done = 0; done < steps && (keepGoing || !failures.some(Boolean)); done += SEQUENCE_LENGTH)
-      failures.push(await runner.generate(level, seed + failures.length, Math.min(SEQUENCE_LENGTH, steps - done)));
+    for (let done = 0; done < steps && (keepGoing || !failures.some(Boolean)); done += SEQUENCE_LENGTH) {
+      const sequence = { level, seed: seed + failures.length, steps: Math.min(SEQUENCE_LENGTH, steps - done) };
+      const failure = await runner.generate(level, sequence.seed, sequence.steps);
+      failures.push(failure);
+      record?.({ ...sequence, ...(failure !== undefined && { failed: true }) });
+    }
     console.log(`\n${runner.coverage.format()}`);
   }
 } finally {

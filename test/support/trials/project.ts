@@ -31,7 +31,13 @@ export class Project {
 
   constructor({ checkout, engineEnv, kubeconfig, limitSeconds }: ProjectOptions) {
     this.file = new StackFile(join(checkout, `Pulumi.${this.stack}.yaml`));
-    const env = { ...engineEnv, KUBECONFIG: kubeconfig, PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-trials" };
+    // Pulumi and its providers need less CPU time if they collect garbage less often.
+    const env = {
+      ...engineEnv,
+      GOGC: "400",
+      KUBECONFIG: kubeconfig,
+      PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-trials",
+    };
     this.#options = { cwd: checkout, env, limitSeconds };
   }
 

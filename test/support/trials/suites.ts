@@ -1,12 +1,11 @@
 /** Runs trials as mocha tests, with one test for each sequence. */
 import assert from "node:assert/strict";
-import { randomInt } from "node:crypto";
 import { globSync } from "node:fs";
 import { basename } from "node:path";
 import { projectPath } from "../paths.ts";
 import { readCase } from "./failures.ts";
 import { TrialRunner } from "./runner.ts";
-import { type LevelName, SEQUENCE_LENGTH } from "./steps.ts";
+import type { LevelName } from "./steps.ts";
 
 const SEQUENCE_LIMIT_MS = 2 * 3_600_000;
 
@@ -14,21 +13,7 @@ function assertPassed(failure: string | undefined): void {
   if (failure !== undefined) assert.fail(failure);
 }
 
-/**
- * Returns seeds that no run has used before.
- * @param start selects the starting stacks, which depend on whether a seed is even. By default, they alternate.
- */
-export function newSeeds(steps: number, start?: "new" | "released"): number[] {
-  const first = 2 * randomInt(1e8) + (start === "released" ? 1 : 0);
-  return Array.from({ length: steps / SEQUENCE_LENGTH }, (_, index) => first + index * (start ? 2 : 1));
-}
-
-export function describeTrials(
-  title: string,
-  level: LevelName,
-  seeds: readonly number[],
-  length = SEQUENCE_LENGTH,
-): void {
+export function describeTrials(title: string, level: LevelName, seeds: readonly number[], length: number): void {
   describe(title, function () {
     this.timeout(SEQUENCE_LIMIT_MS);
     const runner = new TrialRunner();

@@ -21,6 +21,7 @@ import { resolveNpmInstallSpec } from "../../../../cli/release/updatedCopy.ts";
 import manifest from "../../../../package.json" with { type: "json" };
 import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
 import { createRelease, readReleaseNotes } from "../../../../tools/release/release.ts";
+import { readTrialResults, startRecording } from "../../../../tools/testPlan/trialResults.ts";
 import { projectPath } from "../../../support/paths.ts";
 
 const RESTARTS = "### What restarts\n\nBrokers.";
@@ -74,6 +75,7 @@ describe("releases", function () {
       "deploy/command.mjs": COMMAND,
       "Pulumi.prod.yaml": "sample",
       "test/plan.yaml": {},
+      "test/trials.yaml": "requiredSteps: {}\nsequences:\n",
     });
   });
   afterEach(() => {
@@ -158,6 +160,44 @@ describe("releases", function () {
       assert.equal(await own("rev-parse", "HEAD"), head);
       await commit({ "test/plan.yaml": Object.fromEntries(Object.keys(plan).map((name) => [name, fresh])) });
       assert.equal(await createRelease(cwd, "0.10.0"), "Tagged v0.10.0.");
+    });
+
+    it("refuses until the recorded trials have taken enough steps on the present product", async () => {
+      const recordTrials = async (...sequences: Parameters<ReturnType<typeof startRecording>>[0][]) => {
+        sequences.forEach(startRecording(cwd));
+        await commit({ "docs/reliability.md": JSON.stringify(sequences) });
+      };
+      const release = () => createRelease(cwd, "0.10.0");
+      await commit({ "test/trials.yaml": "requiredSteps: {api: 50, pods: 25}\nsequences:\n" });
+      await recordTrials({ level: "api", seed: 1, steps: 25 }, { level: "pods", seed: 2, steps: 25, failed: true });
+      await assert.rejects(
+        release(),
+        /failed sequences.*\n {2}npm run test:trials -- --level pods --seed 2 --steps 25$/,
+      );
+      await commit({ "deploy/fix.ts": "" });
+      await assert.rejects(release(), /--level api --steps 50 --record\n.*--level pods --steps 25 --record$/);
+      await recordTrials({ level: "api", seed: 3, steps: 25 }, { level: "pods", seed: 4, steps: 25 });
+      await assert.rejects(release(), /:\n {2}npm run test:trials -- --level api --steps 25 --record$/);
+      await recordTrials({ level: "api", seed: 5, steps: 25 });
+      assert.deepEqual(
+        readTrialResults(cwd).sequences.map(({ seed }) => seed),
+        [3, 4, 5],
+      );
+      assert.equal(await release(), "Tagged v0.10.0.");
+      await own("tag", "--delete", "v0.10.0");
+      assert.equal(await release(), "Tagged v0.10.0.");
+    });
+
+    it("records no trial during which the checkout has changed", async () => {
+      const record = startRecording(cwd);
+      const recordSequence = () => {
+        record({ level: "api", seed: 1, steps: 25 });
+      };
+      write(cwd, { "deploy/edit.ts": "" });
+      assert.throws(recordSequence, /uncommitted changes.*\n\?\? deploy\/edit\.ts$/);
+      await commit({});
+      assert.throws(recordSequence, /The checkout has moved/);
+      assert.deepEqual(readTrialResults(cwd).sequences, []);
     });
 
     it("rejects a dirty tree, an empty changelog entry and an invalid or old version, and changes nothing", async () => {

@@ -1,4 +1,0 @@
-/** One half of the long run without containers that a release requires. */
-import { describeTrials, newSeeds } from "../support/trials/suites.ts";
-
-describeTrials("generated trials on new stacks, without containers,", "api", newSeeds(500, "new"));
