@@ -25,12 +25,14 @@ interface StatusJson {
   readonly problems: readonly Readonly<Record<string, unknown>>[];
 }
 
+const UNDELIVERED_CERTIFICATE = /^No client certificate has been delivered/;
+
 export async function runStatus({ project, level }: Trial): Promise<StatusReport> {
   const { stdout, output } = await project.run("status", "--json");
   if (stdout === "") return { isHealthy: undefined, text: output };
   const { health, problems: all } = JSON.parse(stdout) as StatusJson;
   // Without containers, Kafka does not respond and no Job delivers certificates, so the health is unknown at best.
-  const problems = all.filter(({ message }) => level.hasContainers || !/client certificate/i.test(String(message)));
+  const problems = all.filter(({ message }) => level.hasContainers || !UNDELIVERED_CERTIFICATE.test(String(message)));
   const isHealthy = level.hasContainers ? health === "healthy" : problems.length === 0;
   return {
     isHealthy,
