@@ -1,6 +1,7 @@
 /** Compares the verdict of `status` with what the trial sees in the cluster. */
 import { isDeepStrictEqual } from "node:util";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
+import { listMissingPodReferences } from "../observations/podReferences.ts";
 import {
   hasCondition,
   isNode,
@@ -54,6 +55,7 @@ export function listTroubles({ history, observation }: Trial, snapshot: Snapshot
     ...(history.isUnfinished === true ? ["the last deployment has not finished"] : []),
     ...(observation.kafka.canWrite === false ? ["clients cannot write"] : []),
     ...needed.filter((object) => !snapshot.has(keyOf(object))).map((object) => `${keyOf(object)} is missing`),
+    ...listMissingPodReferences(snapshot).map((key) => `pods need ${key}, which does not exist`),
     ...listNodePods(snapshot)
       .filter((pod) => !isReady(pod))
       .map((pod) => `${keyOf(pod)} is not Ready`),
