@@ -5,3 +5,15 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
+  - {level: api, seed: 18627980, steps: 25, commit: 082585c3}
+  - {level: api, seed: 18627981, steps: 25, commit: 082585c3}
+  - {level: api, seed: 25486455, steps: 25, commit: 082585c3}
+  - {level: api, seed: 25486456, steps: 25, commit: 082585c3}
+  - {level: api, seed: 25486457, steps: 25, commit: 082585c3}
+  - {level: api, seed: 84523054, steps: 25, commit: a5b0767c}
+  - {level: api, seed: 84523055, steps: 25, commit: a5b0767c}
+  - {level: api, seed: 44201480, steps: 25, commit: a5b0767c}
+  - {level: api, seed: 44201481, steps: 25, commit: a5b0767c}
+  - {level: api, seed: 44201482, steps: 25, commit: a5b0767c}
+  - {level: api, seed: 44201483, steps: 25, commit: a5b0767c}
+  - {level: api, seed: 44201484, steps: 25, commit: a5b0767c}
