@@ -8,13 +8,10 @@ import {
   type StoredTestResult,
   saveTestResults,
 } from "../../test/support/reporting/results.ts";
-import { gitOutput } from "./git.ts";
-import { mochaPatternOf, PLAN_FILE, type PlanEntry, type TestRun, tierOf } from "./plan.ts";
+import { readCheckoutState } from "./checkoutState.ts";
+import { mochaPatternOf, type PlanEntry, type TestRun, tierOf } from "./plan.ts";
 import { runCommand } from "./runCommand.ts";
-import { TRIAL_RESULTS_FILE } from "./trialResults.ts";
 
-/** The files to which a run writes its own results. A change to them is not a change to the code under test. */
-const RESULT_FILES = [PLAN_FILE, TRIAL_RESULTS_FILE, "tools/docs/alertTimes.json"];
 const MOCHA = join(import.meta.dirname, "../../node_modules/mocha/bin/mocha.js");
 
 /** The tiers that `npm run release` waits for, because a CI run has time for only some of their files. */
@@ -52,7 +49,7 @@ export async function runEntry(
     const failed = Math.max(counts.failed + counts.skipped, isBroken ? 1 : 0);
     const after = readCheckoutState(root);
     // A test loads the program again for each deployment, so an edit during the run counts too.
-    const modified = before.modified || after.modified || after.commit !== before.commit;
+    const modified = before.changes !== "" || after.changes !== "" || after.commit !== before.commit;
     const run: TestRun = {
       passed: counts.passed,
       ...(failed > 0 && { failed }),
@@ -65,11 +62,4 @@ export async function runEntry(
   } finally {
     rmSync(folder, { recursive: true });
   }
-}
-
-function readCheckoutState(root: string): { readonly commit: string; readonly modified: boolean } {
-  return {
-    commit: gitOutput(root, "rev-parse", "--short=8", "HEAD"),
-    modified: gitOutput(root, "status", "--porcelain", "--", ".", ...RESULT_FILES.map((file) => `:!${file}`)) !== "",
-  };
 }

@@ -7,9 +7,8 @@ import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import { z } from "zod";
 import { LEVEL_NAMES, type LevelName } from "../../test/support/trials/steps.ts";
+import { readCheckoutState, TRIAL_RESULTS_FILE } from "./checkoutState.ts";
 import { gitOutput, isCommit } from "./git.ts";
-
-export const TRIAL_RESULTS_FILE = "test/trials.yaml";
 
 const sequenceSchema = z.strictObject({
   level: z.enum(LEVEL_NAMES),
@@ -51,10 +50,10 @@ const formatLine = (sequence: RecordedSequence): string =>
   `  - ${stringify(sequence, { collectionStyle: "flow", flowCollectionPadding: false })}`;
 
 function readCleanCommit(root: string): string {
-  const changed = gitOutput(root, "status", "--porcelain", "--", ".", `:!${TRIAL_RESULTS_FILE}`, ":!test/plan.yaml");
-  if (changed !== "")
-    throw new Error(`Found uncommitted changes, expected none for --record. Commit or restore them:\n${changed}`);
-  return gitOutput(root, "rev-parse", "--short=8", "HEAD");
+  const { commit, changes } = readCheckoutState(root);
+  if (changes !== "")
+    throw new Error(`Found uncommitted changes, expected none for --record. Commit or restore them:\n${changes}`);
+  return commit;
 }
 
 /**

@@ -3,7 +3,8 @@
 import "../offline.ts";
 import { randomInt } from "node:crypto";
 import { Command, InvalidArgumentError, Option } from "commander";
-import { startRecording, TRIAL_RESULTS_FILE } from "../../../tools/testPlan/trialResults.ts";
+import { TRIAL_RESULTS_FILE } from "../../../tools/testPlan/checkoutState.ts";
+import { startRecording } from "../../../tools/testPlan/trialResults.ts";
 import { projectPath } from "../paths.ts";
 import { readCase } from "./failures.ts";
 import { TrialRunner } from "./runner.ts";
