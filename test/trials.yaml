@@ -19,3 +19,4 @@ sequences:
   - {level: api, seed: 44201484, steps: 25, commit: a5b0767c}
   - {level: api, seed: 4561558, steps: 25, commit: 89b48d75}
   - {level: api, seed: 4561559, steps: 25, commit: 89b48d75}
+  - {level: api, seed: 90052457, steps: 25, commit: c80bad53}
