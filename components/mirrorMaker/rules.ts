@@ -1,5 +1,6 @@
 /** Rules that validate replication to and from other clusters. */
 
+import { parseBrokerList } from "../../kafka/client/clientConfig.ts";
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatRedacted } from "../../kafka/values/redaction.ts";
 import { findKafkaVersionInfo } from "../../kafka/versions.ts";
@@ -78,6 +79,14 @@ function patternProblem(pattern: string): Pick<RuleFinding, "expected" | "remedy
     : { expected: "a regular expression", remedy: 'use .* to match any characters, as in "orders-.*"' };
 }
 
+function isBrokerList(text: string): boolean {
+  try {
+    return parseBrokerList(text).length > 0;
+  } catch {
+    return false;
+  }
+}
+
 export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>[] = [
   {
     id: "mirror-maker-without-cluster",
@@ -95,6 +104,21 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
             },
           ]
         : [],
+  },
+  {
+    id: "mirror-brokers-invalid",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "Each bootstrap server of another cluster must have a host and a port, or MirrorMaker 2 cannot start.",
+    check: ({ mirrorMaker }) =>
+      Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
+        .filter(([, { brokers }]) => !isBrokerList(brokers))
+        .map(([alias, { brokers }]) => ({
+          path: mirrorSettingPath(alias, "brokers"),
+          found: formatRedacted(brokers),
+          expected: "a comma-separated list of host:port",
+          remedy: `set ${mirrorSettingPath(alias, "brokers")}=<host:port>`,
+        })),
   },
   {
     id: "mirror-without-login",

@@ -103,7 +103,8 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
       "login, list its Secret in namespace.imagePullSecrets.",
   ],
   [
-    /DeadlineExceeded/,
+    // A Deployment reports ProgressDeadlineExceeded, which is not about a Job.
+    /\bDeadlineExceeded/,
     "A Job's pod did not start or finish in time. `kubectl describe` of the Job and its pod shows why, for example an image that cannot be pulled.",
   ],
   [

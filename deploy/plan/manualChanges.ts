@@ -1,12 +1,11 @@
 /** Lists the manual changes that a plan undoes. The program reports the changes, and the steps show which objects are updated. */
 import type { ManualChange, ObjectReference } from "../../stacks/state/manualEdits/types.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
+import { kindOfStep } from "../progress/stepWords.ts";
 import { changedResources } from "./objectChanges.ts";
 
 const isStepOf = ({ kind, name, namespace }: ObjectReference, step: Step): boolean =>
-  step.type.replace(/Patch$/, "").endsWith(`:${kind}`) &&
-  name === step.objectName &&
-  (namespace ?? step.namespace) === step.namespace;
+  kindOfStep(step) === kind && name === step.objectName && (namespace ?? step.namespace) === step.namespace;
 
 export function findUndoneChanges({ platformPlans = [] }: OperationResult, step: Step): ManualChange[] {
   if (step.op !== "update" && step.op !== "replace") return [];

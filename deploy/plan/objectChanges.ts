@@ -2,6 +2,7 @@
 import { DRAIN_JOB_NAME } from "../../components/rollout/names.ts";
 import type { Step } from "../engine/results.ts";
 import { isComponentStep } from "../progress/eventText.ts";
+import { kindOfStep } from "../progress/stepWords.ts";
 import { NAMESPACE_RESOURCE_TYPE } from "./dataLoss.ts";
 
 /**
@@ -10,12 +11,10 @@ import { NAMESPACE_RESOURCE_TYPE } from "./dataLoss.ts";
  */
 export const STEP_SIGNS: Readonly<Record<string, string>> = { delete: "-", create: "+", replace: "±", update: "~" };
 
-/** A resource of type `SecretPatch` writes to a Secret. */
-const objectKind = ({ type }: Step): string => type.slice(type.lastIndexOf(":") + 1).replace(/Patch$/, "");
 const objectName = (step: Step): string => step.objectName ?? step.name;
 
 /** For example `StatefulSet kafka`. */
-export const formatObjectLabel = (step: Step): string => `${objectKind(step)} ${objectName(step)}`;
+export const formatObjectLabel = (step: Step): string => `${kindOfStep(step)} ${objectName(step)}`;
 
 export const isKubernetesObject = ({ type }: Step): boolean => type.startsWith("kubernetes:");
 
@@ -70,7 +69,7 @@ const formatPaths = (paths: readonly string[]): string =>
 export function formatObjectChange(step: Step, namespace?: string): string {
   const label = formatObjectLabel(step) + formatLocation(step, namespace);
   // A Job's name ends in the digest of its input, so the fields that force its replacement explain nothing.
-  if (step.op === "replace" && objectKind(step) === "Job") return `${label} (runs again)`;
+  if (step.op === "replace" && kindOfStep(step) === "Job") return `${label} (runs again)`;
   if (step.replaceKeys.length > 0) return `${label} (because of ${formatPaths(step.replaceKeys)})`;
   return step.op === "update" && step.diff.length > 0 ? `${label}: ${formatPaths(step.diff)}` : label;
 }
@@ -79,7 +78,7 @@ export function formatObjectChange(step: Step, namespace?: string): string {
 export function formatObjectsByKind(steps: readonly Step[]): string[] {
   const groups = new Map<string, Step[]>();
   for (const step of steps) {
-    const key = objectKind(step) + formatLocation(step);
+    const key = kindOfStep(step) + formatLocation(step);
     groups.set(key, [...(groups.get(key) ?? []), step]);
   }
   return [...groups.values()].flatMap(([first, ...others]) =>

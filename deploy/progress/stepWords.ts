@@ -69,7 +69,7 @@ const CHANGE_BY_OP: Readonly<Record<string, keyof typeof OBJECT_VERBS>> = {
   "delete-replaced": "delete",
 };
 
-/** Returns the Kubernetes kind of a step's resource, such as `StatefulSet`. */
+/** Returns the Kubernetes kind of a step's resource, such as `StatefulSet`. A `SecretPatch` writes to a Secret. */
 export const kindOfStep = ({ type }: Pick<Step, "type">): string =>
   type.slice(type.lastIndexOf(":") + 1).replace(/Patch$/, "");
 

@@ -1,7 +1,9 @@
 /** Reads the last deployment from the Pulumi state: its progress, settings and objects, and the multi-step changes under way. */
+
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { IDENTITY_RESOURCE_NAME, parseAppliedOutput, SECRET_PATCH_TYPE } from "../../stacks/state/read.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
+import { kindOfStep } from "../progress/stepWords.ts";
 import { loadRunningStackSettings } from "../stackSettings.ts";
 import { describeNextStep, readProcedureStatuses, stepCommandOf } from "../steps/statuses.ts";
 import type { ProcedureStatus } from "../steps/unapplied.ts";
@@ -66,11 +68,10 @@ export const listPlatformObjects = (resources: readonly ExportedResource[]): Obj
   resources
     .filter((resource) => isInPlatformComponent(resource) || isIdentitySecret(resource))
     .flatMap(({ type, id = "", external, delete: isReplaced }) => {
-      const [provider, , kind = ""] = type.replace(/Patch$/, "").split(":");
       const [namespace = "", name] = id.split("/");
-      return provider !== "kubernetes" || name === undefined || external || isReplaced
+      return !type.startsWith("kubernetes:") || name === undefined || external || isReplaced
         ? []
-        : [{ kind, namespace, name }];
+        : [{ kind: kindOfStep({ type }), namespace, name }];
     });
 
 /** Each component lists its children in the output `objects`, which a refresh leaves unchanged. */

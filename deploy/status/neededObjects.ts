@@ -3,6 +3,7 @@ import type { V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import type { PlatformObject } from "../../components/shared/objects.ts";
+import { listRequiredReferences } from "../../components/shared/podReferences.ts";
 import { componentSpecsForSettings, ignoreObjectGenerationError } from "../../stacks/contents.ts";
 import type { Deployment, ObjectReference } from "./deployed.ts";
 import { nodeRoleOf, type Workloads } from "./workloads.ts";
@@ -91,27 +92,4 @@ function listPodSpecs({
       .filter((pod) => nodeRoleOf(pod) !== undefined)
       .map(({ metadata, spec }) => [metadata?.name, spec] as const),
   ];
-}
-
-/** Returns the ConfigMaps and Secrets without which the kubelet does not start a pod. */
-function listRequiredReferences({
-  volumes = [],
-  initContainers = [],
-  containers,
-}: V1PodSpec): Pick<NeededObject, "kind" | "name">[] {
-  const sources = [
-    ...volumes.map(({ configMap, secret }) => ({
-      configMap,
-      secret: { name: secret?.secretName, optional: secret?.optional },
-    })),
-    ...volumes.flatMap(({ projected }) => projected?.sources ?? []),
-    ...[...initContainers, ...containers].flatMap(({ env = [], envFrom = [] }) => [
-      ...env.map(({ valueFrom }) => ({ configMap: valueFrom?.configMapKeyRef, secret: valueFrom?.secretKeyRef })),
-      ...envFrom.map(({ configMapRef, secretRef }) => ({ configMap: configMapRef, secret: secretRef })),
-    ]),
-  ];
-  return sources.flatMap(({ configMap, secret }) => [
-    ...(configMap?.name && !configMap.optional ? [{ kind: "ConfigMap", name: configMap.name } as const] : []),
-    ...(secret?.name && !secret.optional ? [{ kind: "Secret", name: secret.name } as const] : []),
-  ]);
 }

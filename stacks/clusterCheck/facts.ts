@@ -124,6 +124,8 @@ export interface ClusterFacts {
   readonly namespaceExists?: Readonly<Record<string, boolean | undefined>> | undefined;
   /** Whether each Secret in `listenerSecrets` exists. */
   readonly secretExists?: Readonly<Record<string, boolean | undefined>> | undefined;
+  /** Whether each of the `suppliedObjects` exists, by `kind/name`. */
+  readonly suppliedObjectExists?: Readonly<Record<string, boolean | undefined>> | undefined;
   readonly storage?: StorageFacts | undefined;
   readonly claimAdmission?: ClaimAdmissionFacts | undefined;
   /** The node ports of the Services in other namespaces. */

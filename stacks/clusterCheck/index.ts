@@ -26,6 +26,7 @@ import { routeProblems } from "./rules/routes.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rules/rule.ts";
 import { storageProblems } from "./rules/storage.ts";
 import { storageZoneProblems } from "./rules/storageZones.ts";
+import { suppliedObjectProblems } from "./rules/suppliedObjects.ts";
 import { tieredTopicProblems } from "./rules/tieredTopics.ts";
 
 const RULES = [
@@ -33,6 +34,7 @@ const RULES = [
   permissionProblems,
   customResourceProblems,
   listenerSecretProblems,
+  suppliedObjectProblems,
   storageProblems,
   storageZoneProblems,
   claimProblems,

@@ -18,6 +18,7 @@ import { type LocalBrokerPort, listLocalBrokerPorts } from "./localPorts.ts";
 import { listChangedPlacements, type Placement } from "./placements.ts";
 import { requestedBytes } from "./quantities.ts";
 import { grantedRights, listRequiredRights, type Right, rightKey } from "./rights.ts";
+import { listSuppliedObjects, type SuppliedObject } from "./suppliedObjects.ts";
 import { hasSameTemplate, listStackWorkloads, type Workload, workloadTitle } from "./workloads.ts";
 
 /** Limits the number of requests for a stack with hundreds of teams, whose namespaces are usually set up alike. */
@@ -73,6 +74,8 @@ export interface ClusterNeeds {
   readonly namespaces: readonly NamespaceSpec[];
   /** Empty unless the deployment starts a broker. A running broker keeps its certificate if the Secret is deleted. */
   readonly listenerSecrets: readonly ListenerSecret[];
+  /** Has only the objects of the pods that the deployment starts and waits for. */
+  readonly suppliedObjects: readonly SuppliedObject[];
   readonly claimSets: readonly ClaimSet[];
   readonly claimTemplates: readonly ClaimTemplate[];
   readonly localPorts: readonly LocalBrokerPort[];
@@ -120,6 +123,7 @@ export function listClusterNeeds(
       deployed.get(workloadTitle(workload)) ??
       [...deployed.values()].find(({ kind, replicas }) => kind === workload.kind && replicas > 0),
   }));
+  const starting = changes.filter(startsPods).map(({ workload }) => workload);
   const rights = added(listRequiredRights, rightKey, createNewGrantTest(settings.namespace.name, roleRules));
   const checkedNamespaces = new Set(
     [...new Set(["", settings.namespace.name, ...rights.map(({ namespace }) => namespace)])].slice(
@@ -130,7 +134,8 @@ export function listClusterNeeds(
   return {
     customKinds: added(listCustomKinds, formatCustomKind),
     namespaces: added(listNamespaces, ({ name }) => name).filter(({ name }) => checkedNamespaces.has(name)),
-    listenerSecrets: changes.some(startsBrokers) ? listListenerSecrets(settings) : [],
+    listenerSecrets: starting.some(hasBrokers) ? listListenerSecrets(settings) : [],
+    suppliedObjects: listSuppliedObjects(settings, starting),
     claimSets: changes.flatMap(addedClaims),
     claimTemplates: changes.flatMap(changedClaimTemplates),
     localPorts: added(listLocalBrokerPorts, ({ port }) => String(port)),
@@ -156,14 +161,15 @@ function createNewGrantTest(home: string, roleRules: RoleRules | undefined): (ri
   return (right) => right.purpose === "grant" && right.namespace === home && !granted.has(rightKey(right));
 }
 
-/** Compares the whole templates, because a change of only the config's digest restarts the brokers too. */
-const startsBrokers = ({ workload, before }: WorkloadChange): boolean =>
-  workload.kind === "StatefulSet" &&
-  workload.section === "kafka" &&
+/** Compares the whole templates, because a change of only the config's digest restarts the pods too. */
+const startsPods = ({ workload, before }: WorkloadChange): boolean =>
+  workload.kind !== "CronJob" &&
   workload.replicas > 0 &&
   (!before ||
     before.replicas < workload.replicas ||
     JSON.stringify(before.template) !== JSON.stringify(workload.template));
+
+const hasBrokers = ({ kind, section }: Workload): boolean => kind === "StatefulSet" && section === "kafka";
 
 const listListenerSecrets = (settings: Settings): ListenerSecret[] =>
   listOwnCertificates(settings)

@@ -76,6 +76,15 @@ const RULES: CasesByRule = {
       says: "mirrorMaker.clusters.dr.brokers",
     },
   ],
+  "mirror-brokers-invalid": [
+    {
+      what: "a bootstrap server without a port",
+      bad: copy({ brokers: "kafka-0:9092,kafka-1" }),
+      good: copy({ brokers: "kafka-0:9092, [2001:db8::1]:9092" }),
+      at: "mirrorMaker.clusters.dr.brokers",
+      says: "host:port",
+    },
+  ],
   "mirror-without-login": [
     {
       what: "a cluster that needs credentials but has no Secret",

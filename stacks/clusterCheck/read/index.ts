@@ -1,8 +1,10 @@
 /** Reads the facts for all checks from the API server, in parallel. No request changes anything in the cluster. */
 import type { Settings } from "../../../components/settings.ts";
+import type { PodReference } from "../../../components/shared/podReferences.ts";
 import { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 import type { ClusterFacts, SkippedCheck } from "../facts.ts";
 import type { ClusterNeeds } from "../needs.ts";
+import { referenceKey } from "../suppliedObjects.ts";
 import { readAdmission } from "./admission.ts";
 import { readClaimAdmission } from "./claims.ts";
 import { readOtherNodePorts } from "./nodePorts.ts";
@@ -51,6 +53,7 @@ export async function readFactsOfCluster(
     servedKinds,
     namespaceExists,
     secretExists,
+    suppliedObjectExists,
     storage,
     nodes,
     permissions,
@@ -68,8 +71,12 @@ export async function readFactsOfCluster(
     pendingNamespaces,
     readEach(
       needs.listenerSecrets.map(({ name }) => name),
-      (name) => hasSecret(client, home, name).catch(skip("Secrets of listeners")),
+      (name) => hasObject(client, home, { kind: "Secret", name }).catch(skip("Secrets of listeners")),
     ),
+    mapInParallel(needs.suppliedObjects, async (object) => {
+      const exists = await hasObject(client, home, object).catch(skip(`${object.kind}s of pods`));
+      return [referenceKey(object), exists] as const;
+    }).then((entries) => Object.fromEntries(entries)),
     claimSets.length > 0
       ? readStorage(client, home, claimSets, pendingClaims).catch(skip("StorageClasses"))
       : undefined,
@@ -95,6 +102,7 @@ export async function readFactsOfCluster(
     servedKinds,
     namespaceExists,
     secretExists,
+    suppliedObjectExists,
     storage,
     nodes,
     permissions,
@@ -117,11 +125,11 @@ async function readEach<T>(
   return Object.fromEntries(await mapInParallel([...new Set(keys)], readEntry));
 }
 
-const hasSecret = async (
-  { readSecretRow, ignoreStatus }: ApiClient,
-  namespace: string,
-  name: string,
-): Promise<boolean> => (await readSecretRow({ namespace, name }).catch(ignoreStatus(404))) !== undefined;
+async function hasObject(client: ApiClient, namespace: string, { kind, name }: PodReference): Promise<boolean> {
+  const object = { namespace, name };
+  const request = kind === "Secret" ? client.readSecretRow(object) : client.core.readNamespacedConfigMap(object);
+  return (await request.catch(client.ignoreStatus(404))) !== undefined;
+}
 
 const readNamespaces = (
   { core, ignoreStatus }: ApiClient,

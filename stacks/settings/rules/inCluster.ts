@@ -115,6 +115,13 @@ export const CLUSTER_RULES = [
     summary: "The Secret in a listener's `certificate.secret` must exist before brokers start or restart.",
   },
   {
+    id: "pod-reference-missing",
+    severity: "error",
+    overridable: true,
+    summary:
+      "A Secret or ConfigMap that the stack file names must exist before the deployment starts a pod that needs it. If the namespace does not exist yet, the rule reports a warning.",
+  },
+  {
     id: "storage-class-missing",
     severity: "error",
     overridable: true,

@@ -58,7 +58,10 @@ function readEdits(output: string, settings: JsonObject): TreeEdit[] {
 }
 
 function readCommands(output: string, stack: string): Step[] {
-  const text = output.replaceAll(" && ", "\n").replaceAll("$(date +%s)", "advised");
+  const text = output
+    .replaceAll(" && ", "\n")
+    .replaceAll("$(date +%s)", "advised")
+    .replaceAll("--from-file=<key>=<file>", "--from-literal=key=value");
   const lines = new Set([...text.matchAll(/npx kafka-platform ([^`\n]+)/g)].map(([, line = ""]) => line));
   const own = [...lines].flatMap((line): Step[] => {
     const words = line.split(" ").filter((word) => word !== stack && word !== "<stack>");

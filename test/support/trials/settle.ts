@@ -25,8 +25,12 @@ function isChanging(object: LiveObject): boolean {
 const listChanging = (snapshot: Snapshot): string[] =>
   [...snapshot.values()].filter(isChanging).map(({ metadata }) => `${metadata.uid} ${metadata.generation}`);
 
-const runsJob = (snapshot: Snapshot): boolean =>
-  listKind(snapshot, "Pod").some((pod) => isOwnedBy(pod, "Job") && pod.status?.phase === "Running");
+const listRunningJobs = (snapshot: Snapshot): LiveObject[] =>
+  listKind(snapshot, "Job").filter((job) =>
+    listKind(snapshot, "Pod").some(
+      ({ metadata, status }) => metadata.labels?.["job-name"] === job.metadata.name && status?.phase === "Running",
+    ),
+  );
 
 /** @param previous the snapshot before the step. Whatever was stuck then is not waited for again. */
 export async function settle(level: Level, previous: Snapshot): Promise<Snapshot> {
@@ -38,9 +42,11 @@ export async function settle(level: Level, previous: Snapshot): Promise<Snapshot
   for (;;) {
     await sleep(level.hasContainers ? 1000 : 250);
     const next = await read();
-    if (runsJob(next) && Date.now() < start + command * 1000) lastJob = Date.now();
+    const jobs = Date.now() < start + command * 1000 ? listRunningJobs(next) : [];
+    // A scheduled Job is waited for, but does not extend the wait, because the next one would start before it is over.
+    if (jobs.some((job) => !isOwnedBy(job, "CronJob"))) lastJob = Date.now();
     const isQuiet = listChanges(snapshot, next).size === 0 && listChanging(next).every((id) => stuck.includes(id));
-    if (isQuiet || Date.now() > lastJob + pods * 1000) return next;
+    if (isQuiet || (jobs.length === 0 && Date.now() > lastJob + pods * 1000)) return next;
     snapshot = next;
   }
 }

@@ -55,13 +55,18 @@ function load(file: JsonObject): Settings | undefined {
   }
 }
 
-/** Returns whether a stack would select another cluster, or would contact AWS or a chart registry. */
+const podsContactOthers = ({ backup, tieredStorage, mirrorMaker }: Settings): boolean =>
+  backup.enabled ||
+  tieredStorage.bucket !== null ||
+  (mirrorMaker.enabled && Object.keys(mirrorMaker.clusters).length > 0);
+
+/** Returns whether a stack would select another cluster, or would contact AWS, a chart registry or another Kafka. */
 const leavesMachine = (settings: Settings, hasContainers: boolean): boolean =>
   settings.kubernetes.context !== null ||
   settings.kubernetes.kubeconfig !== null ||
   settings.certificates.certManager === "install" ||
   backupBucket.isEnabled(settings) ||
-  (hasContainers && (settings.backup.enabled || settings.tieredStorage.bucket !== null));
+  (hasContainers && podsContactOthers(settings));
 
 /** A file that the rules refuse contacts no host. */
 export function staysOnMachine(file: JsonObject, hasContainers: boolean): boolean {

@@ -115,6 +115,11 @@ describe("deploy: the classification of engine failures", () => {
       assert.match(failWith(state), /Fix the cause before you try again\.$/, state);
   });
 
+  it("does not mistake the progress deadline of a Deployment for the deadline of a Job", () => {
+    assert.match(findRemediesForError("[DeadlineExceeded] Job was active too long").join(), /^A Job's pod/);
+    assert.deepEqual(findRemediesForError('[ProgressDeadlineExceeded] ReplicaSet "ui" has timed out progressing.'), []);
+  });
+
   it("adds a remedy to known error messages", () => {
     const said = "0/1 nodes are available: 1 Insufficient memory.";
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));

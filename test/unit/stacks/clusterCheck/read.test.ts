@@ -106,6 +106,24 @@ describe("the cluster check's API client", function () {
     );
   });
 
+  it("checks that the Secrets and ConfigMaps of pods exist, and only warns without permission", async () => {
+    const envFrom = [{ secretRef: { name: "agent" } }, { configMapRef: { name: "flags" } }];
+    const checkWith = (answer: Answer) => {
+      if (requests.length > 0) server.close().closeAllConnections();
+      return checkAgainst(({ url }) => (/secrets\/agent\?|configmaps\/flags$/.test(url) ? answer : undefined), {
+        ...PRODUCTION,
+        additions: { kafka: { envFrom } },
+      });
+    };
+    requests = [];
+    assert.doesNotMatch(await checkWith([200, {}]), /pod-reference-missing|of pods/);
+    assert.match(await checkWith([404, { kind: "Status" }]), /create secret generic agent .*create configmap flags /s);
+    assert.match(
+      await checkWith([403, { message: "cannot get resource" }]),
+      /ConfigMaps of pods \(no permission\), Secrets of pods \(no permission\)/,
+    );
+  });
+
   it("sends no writes except dry runs and access reviews", async () => {
     const isNamespace = ({ url }: ApiRequest): boolean => url === "/api/v1/namespaces/kafka";
     assert.equal(await checkAgainst((request) => (isNamespace(request) ? [404, { kind: "Status" }] : undefined)), "");
