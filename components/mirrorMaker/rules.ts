@@ -1,6 +1,7 @@
 /** Rules that validate replication to and from other clusters. */
 
 import { parseBrokerList } from "../../kafka/client/clientConfig.ts";
+import { parseSecretFileReference } from "../../kafka/security/secretFiles.ts";
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatRedacted } from "../../kafka/values/redaction.ts";
 import { findKafkaVersionInfo } from "../../kafka/versions.ts";
@@ -112,7 +113,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     summary: "Each bootstrap server of another cluster must have a host and a port, or MirrorMaker 2 cannot start.",
     check: ({ mirrorMaker }) =>
       Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
-        .filter(([, { brokers }]) => !isBrokerList(brokers))
+        .filter(([, { brokers }]) => !isBrokerList(brokers) && parseSecretFileReference(brokers) === undefined)
         .map(([alias, { brokers }]) => ({
           path: mirrorSettingPath(alias, "brokers"),
           found: formatRedacted(brokers),

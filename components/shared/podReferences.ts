@@ -13,13 +13,17 @@ export function listRequiredReferences({
   initContainers = [],
   containers,
 }: V1PodSpec | ApiJson<V1PodSpec, "containers">): PodReference[] {
+  const allContainers = [...initContainers, ...containers];
+  // The kubelet skips a volume that no container mounts.
+  const mountNames = new Set(allContainers.flatMap(({ volumeMounts = [] }) => volumeMounts.map(({ name }) => name)));
+  const mounted = volumes.filter(({ name }) => mountNames.has(name));
   const sources = [
-    ...volumes.map(({ configMap, secret }) => ({
+    ...mounted.map(({ configMap, secret }) => ({
       configMap,
       secret: { name: secret?.secretName, optional: secret?.optional },
     })),
-    ...volumes.flatMap(({ projected }) => projected?.sources ?? []),
-    ...[...initContainers, ...containers].flatMap(({ env = [], envFrom = [] }) => [
+    ...mounted.flatMap(({ projected }) => projected?.sources ?? []),
+    ...allContainers.flatMap(({ env = [], envFrom = [] }) => [
       ...env.map(({ valueFrom }) => ({ configMap: valueFrom?.configMapKeyRef, secret: valueFrom?.secretKeyRef })),
       ...envFrom.map(({ configMapRef, secretRef }) => ({ configMap: configMapRef, secret: secretRef })),
     ]),

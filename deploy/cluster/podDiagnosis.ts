@@ -4,7 +4,7 @@
  * errors, and treats these states as neither.
  */
 
-import type { CoreV1Event, V1ContainerStatus } from "@kubernetes/client-node";
+import type { V1ContainerStatus } from "@kubernetes/client-node";
 import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../components/shared/labels.ts";
 import { SETTINGS_SECTION_BY_APP } from "../../components/shared/runtime/containerState.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
@@ -13,6 +13,7 @@ import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
 import { diagnoseContainers } from "./failingContainers.ts";
+import { describeMissingVolumeSources } from "./missingVolumeSources.ts";
 import { describeWaitingKafkaNodes } from "./waitingNodes.ts";
 
 export interface PodDiagnosis {
@@ -38,7 +39,6 @@ interface Pod {
   readonly metadata?: {
     readonly namespace?: string;
     readonly name?: string;
-    readonly uid?: string;
     readonly labels?: Readonly<Record<string, string>>;
   };
   readonly spec?: { readonly nodeName?: string; readonly readinessGates?: readonly unknown[] };
@@ -65,16 +65,13 @@ export async function diagnosePods(access: KubeconfigSource, namespaces: readonl
   const read = [...names].map((name) => core.readNode({ name }).catch(() => inferDeadNode(name, unready)));
   const nodes = (await Promise.all(read)).filter((node) => node !== undefined);
   const waiting = await describeWaitingKafkaNodes(access, namespaces).catch(() => []);
-  const readMounts = namespaces.map((namespace) =>
-    core.listNamespacedEvent({ namespace, fieldSelector: "reason=FailedMount" }).catch(() => ({ items: [] })),
-  );
-  const failedMounts = (await Promise.all(readMounts)).flatMap(({ items }) => items);
+  const unmounted = await describeMissingVolumeSources(core, unready.filter(isPlatformPod)).catch(() => []);
   const failing = unready.filter(isPlatformPod).flatMap(diagnoseContainers);
   return {
     stuck: [
       ...describeDeadNodes(unready, nodes),
       ...unready.flatMap(describeUnscheduledPod),
-      ...describeMissingVolumeSources(unready.filter(isPlatformPod), failedMounts),
+      ...unmounted,
       ...waiting,
       ...failing.map(({ text }) => text),
     ],
@@ -102,29 +99,6 @@ export function describeUnscheduledPod(pod: Pod): string[] {
   const ofApp = app === SHARED_SERVICES.ksqldb.app ? "ksqldb" : SETTINGS_SECTION_BY_APP[app];
   const section = pool === undefined ? ofApp : `kafka.pools.${pool}`;
   return [[`No node for pod ${qualifiedName(pod)}: ${why}`, ...findRemediesForError(why, section)].join(" ")];
-}
-
-/** Matches the kubelet's words for a missing Secret or ConfigMap, and for a missing key in either. */
-const MISSING_SOURCE = /\b(?:secret|configmap) "[^"]+" not found|references non-existent (?:secret|config) key: \S+/;
-
-/** Returns one line for each missing object or key that keeps pods from starting. Only an event names it. */
-export function describeMissingVolumeSources(
-  pods: readonly Pod[],
-  events: readonly Pick<CoreV1Event, "involvedObject" | "message">[],
-): string[] {
-  // An event outlasts its cause. The kubelet sets this condition once it has mounted all volumes.
-  const isWaiting = ({ status }: Pod): boolean =>
-    status?.phase === "Pending" &&
-    !status.conditions?.some(({ type, status }) => type === "PodReadyToStartContainers" && status === "True");
-  const waiting = new Map(pods.filter(isWaiting).map((pod) => [pod.metadata?.uid, pod]));
-  const lines = events.flatMap(({ involvedObject, message = "" }) => {
-    const [pod, cause] = [waiting.get(involvedObject.uid), MISSING_SOURCE.exec(message)?.[0]];
-    if (pod === undefined || cause === undefined) return [];
-    const { namespace, labels } = pod.metadata ?? {};
-    const problem = `The pods of ${labels?.["app"]} in namespace ${namespace} cannot mount a volume: ${cause}.`;
-    return [[problem, ...findRemediesForError(cause)].join(" ")];
-  });
-  return [...new Set(lines)];
 }
 
 /**

@@ -26,8 +26,12 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   // The second alternative is the wording that a preview uses.
   [
-    /namespaces "[^"]+" not found|resource '[^']+' does not exist/,
+    /namespaces "[^"]+" not found|resource '[^'/]+' does not exist/,
     "The namespace does not exist. Create it with `kubectl create namespace`, or set its `create: true`.",
+  ],
+  [
+    /resource '[^'/]+\/([^']+)' does not exist/,
+    'The stack reads the Secret "$1", which does not exist. If a setting such as passwordFrom refers to it, create it, or correct the name.',
   ],
   [
     // The API server uses the same words for a missing binding and for a binding whose role is missing.
@@ -38,6 +42,10 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   // The kubelet uses the singular, whereas the API server uses the plural.
   [/\bconfigmap "([^"]+)" not found/, missingPodInputRemedy("ConfigMap")],
   [/\bsecret "([^"]+)" not found/, missingPodInputRemedy("Secret", CERT_MANAGER_SECRET_REMEDY)],
+  [
+    /references non-existent (?:secret|config) key: ([-.\w]*\w)/,
+    'Add the key "$1" to the Secret or ConfigMap of that volume, which `kubectl describe pod` shows, or correct the key in the stack file.',
+  ],
   [
     /^(?!.*(?:namespaces|rolebindings\.rbac\.authorization\.k8s\.io) ").*(?<!\b(?:configmap|secret)) "[^"]+" not found/m,
     "Somebody has deleted this object, but it is still in Pulumi's state. Run the same command with `--refresh`, which creates it again.",

@@ -166,6 +166,8 @@ const startsPods = ({ workload, before }: WorkloadChange): boolean =>
   workload.kind !== "CronJob" &&
   workload.replicas > 0 &&
   (!before ||
+    // A Job runs again under a new name.
+    before.name !== workload.name ||
     before.replicas < workload.replicas ||
     JSON.stringify(before.template) !== JSON.stringify(workload.template));
 

@@ -1,44 +1,50 @@
-/** Finds the Secrets and ConfigMaps that the stack file names for its pods, and that the user has to create. */
+/** Finds the Secrets and ConfigMaps that the stack file specifies for its pods, and that the user has to create. */
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import { listKubernetesObjects } from "../../components/shared/objects.ts";
 import { listRequiredReferences, type PodReference } from "../../components/shared/podReferences.ts";
 import { formatSettingPath, getAtPath, type SettingPathSegment } from "../../components/shared/settings/path.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { type Workload, workloadTitle } from "./workloads.ts";
 
 export interface SuppliedObject extends PodReference {
-  /** The setting that names the object. */
+  /** The setting that specifies the object. */
   readonly path: string;
   /** A workload whose pods cannot start without the object. */
   readonly workload: string;
 }
 
-/** Matches a key in the path of every setting that names an object of this kind. */
-const NAMING_KEY: Readonly<Record<PodReference["kind"], RegExp>> = {
-  Secret: /^(?:secret(?:s|Ref|KeyRef)?|login)$/,
-  ConfigMap: /^configMap(?:Ref|KeyRef)?$/,
-};
+/** The sections of the settings that specify objects for pods. */
+const SECTIONS = ["tieredStorage", "connect", "mirrorMaker", "ui", "additions"] as const;
+const SECRET_PATH = /\.(?:secret|secretName|login|secrets\.[^.]+|secret(?:Ref|KeyRef)?\.name)$/;
+const CONFIG_MAP_PATH = /\.configMap(?:Ref|KeyRef)?\.name$/;
+
+type Path = readonly SettingPathSegment[];
 
 export const referenceKey = ({ kind, name }: PodReference): string => `${kind}/${name}`;
 
 export function listSuppliedObjects(settings: Settings, workloads: readonly Workload[]): SuppliedObject[] {
   const known = new Set(listOwnObjectKeys(settings));
+  const specified = groupBy(
+    SECTIONS.flatMap((section) => listSpecifiedObjects(settings[section], [section])),
+    referenceKey,
+  );
   return workloads.flatMap((workload) =>
     listRequiredReferences(workload.template.spec).flatMap((reference) => {
-      if (known.has(referenceKey(reference))) return [];
-      known.add(referenceKey(reference));
-      const paths = findPaths(settings, reference.name).filter((path) =>
-        path.some((key) => NAMING_KEY[reference.kind].test(String(key))),
-      );
-      // An object that no setting names is written by one of the platform's Jobs.
-      const path = paths.find(([section]) => section === workload.section) ?? paths[0];
+      const key = referenceKey(reference);
+      const paths = known.has(key) ? [] : (specified.get(key) ?? []).map(({ path }) => path);
+      known.add(key);
+      const app = workload.template.metadata?.labels?.["app"];
+      const isOwnSetting = ([section, name]: Path): boolean =>
+        section === "additions" ? name === app : section === workload.section;
+      const path = paths.find(isOwnSetting) ?? paths[0];
       return path ? [{ ...reference, path: formatSettingPath(path), workload: workloadTitle(workload) }] : [];
     }),
   );
 }
 
-/** A setting may also name one of the stack's own objects, such as a user's Secret. */
+/** A setting may also specify one of the stack's own objects, such as a user's Secret. */
 function listOwnObjectKeys(settings: Settings): string[] {
   const home = settings.namespace.name;
   return listKubernetesObjects(componentSpecsForSettings(settings)).flatMap((object) => {
@@ -49,9 +55,12 @@ function listOwnObjectKeys(settings: Settings): string[] {
   });
 }
 
-function findPaths(tree: unknown, value: string): SettingPathSegment[][] {
-  if (tree === value) return [[]];
-  if (typeof tree !== "object" || tree === null) return [];
-  const entries: [SettingPathSegment, unknown][] = Array.isArray(tree) ? [...tree.entries()] : Object.entries(tree);
-  return entries.flatMap(([key, child]) => findPaths(child, value).map((path) => [key, ...path]));
+function listSpecifiedObjects(value: unknown, path: Path): (PodReference & { readonly path: Path })[] {
+  if (typeof value === "string") {
+    if (SECRET_PATH.test(path.join("."))) return [{ kind: "Secret", name: value, path }];
+    return CONFIG_MAP_PATH.test(path.join(".")) ? [{ kind: "ConfigMap", name: value, path }] : [];
+  }
+  if (typeof value !== "object" || value === null) return [];
+  const entries: [SettingPathSegment, unknown][] = Array.isArray(value) ? [...value.entries()] : Object.entries(value);
+  return entries.flatMap(([key, child]) => listSpecifiedObjects(child, [...path, key]));
 }

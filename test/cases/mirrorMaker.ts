@@ -84,6 +84,13 @@ const RULES: CasesByRule = {
       at: "mirrorMaker.clusters.dr.brokers",
       says: "host:port",
     },
+    {
+      what: "a host alone, but not a reference to a Secret",
+      bad: copy({ brokers: "kafka" }),
+      good: copy({ brokers: "${secret:/run/secrets/kafka-platform/logins/dr:brokers}" }),
+      at: "mirrorMaker.clusters.dr.brokers",
+      says: "host:port",
+    },
   ],
   "mirror-without-login": [
     {

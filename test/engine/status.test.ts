@@ -49,9 +49,11 @@ function program() {
     { name: "provided", secret: { secretName: "provided" } },
     { name: "optional", secret: { secretName: "optional", optional: true } },
   ];
+  const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }));
+  const containers = POD.containers.map((container) => ({ ...container, volumeMounts }));
   const set = {
     selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: { ...POD, volumes } },
+    template: { metadata: { labels }, spec: { ...POD, containers, volumes } },
     volumeClaimTemplates: [
       {
         metadata: { name: "data" },

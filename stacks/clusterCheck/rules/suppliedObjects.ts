@@ -1,4 +1,4 @@
-/** Checks that the Secrets and ConfigMaps which the stack file names for its pods exist. */
+/** Checks that the Secrets and ConfigMaps which the stack file specifies for its pods exist. */
 import { referenceKey } from "../suppliedObjects.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 

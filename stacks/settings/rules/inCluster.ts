@@ -119,7 +119,7 @@ export const CLUSTER_RULES = [
     severity: "error",
     overridable: true,
     summary:
-      "A Secret or ConfigMap that the stack file names must exist before the deployment starts a pod that needs it. If the namespace does not exist yet, the rule reports a warning.",
+      "A Secret or ConfigMap that the stack file specifies must exist before the deployment starts a pod that requires it. If the namespace does not exist yet, the rule reports a warning.",
   },
   {
     id: "storage-class-missing",

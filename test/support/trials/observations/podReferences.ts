@@ -1,4 +1,5 @@
 /** Finds the Secrets and ConfigMaps that pods need. The simulated kubelet starts a pod without them, unlike a real one. */
+import type { V1PodSpec } from "@kubernetes/client-node";
 import { getAtPath, isJsonObject } from "../../../../components/shared/settings/path.ts";
 import { keyOf, listKind, type Snapshot } from "./snapshot.ts";
 
@@ -16,13 +17,19 @@ function listRequiredKeys(value: unknown, namespace: string): string[] {
   });
 }
 
+/** The kubelet skips a volume that no container mounts. */
+function withoutUnusedVolumes({ volumes = [], initContainers = [], containers }: V1PodSpec): unknown {
+  const mounts = [...initContainers, ...containers].flatMap(({ volumeMounts = [] }) => volumeMounts);
+  return [initContainers, containers, volumes.filter(({ name }) => mounts.some((mount) => mount.name === name))];
+}
+
 /** Returns the keys of the missing objects without which a workload or a CronJob cannot start its next pod. */
 export function listMissingPodReferences(snapshot: Snapshot): string[] {
   const keys = listKind(snapshot, "Deployment", "StatefulSet", "CronJob")
     .filter(({ spec }) => spec?.replicas !== 0 && spec?.["suspend"] !== true)
     .flatMap(({ kind, metadata, spec }) => {
       const podSpec = getAtPath(spec, [...(kind === "CronJob" ? ["jobTemplate", "spec"] : []), "template", "spec"]);
-      return listRequiredKeys(podSpec, metadata.namespace ?? "");
+      return listRequiredKeys(withoutUnusedVolumes(podSpec as V1PodSpec), metadata.namespace ?? "");
     });
   return [...new Set(keys)].filter((key) => !snapshot.has(key));
 }

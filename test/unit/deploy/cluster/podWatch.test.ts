@@ -4,7 +4,6 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { SHARED_SERVICES } from "../../../../components/shared/services.ts";
 import {
   describeDeadNodes,
-  describeMissingVolumeSources,
   describeUnscheduledPod,
   type PodDiagnosis,
 } from "../../../../deploy/cluster/podDiagnosis.ts";
@@ -96,27 +95,6 @@ describe("deploy: pods that a deployment waits for", () => {
         /(\w+)\.storage\.class\b/.exec(describeUnscheduledPod({ metadata: { labels: { app } }, status }).join())?.[1],
     );
     assert.deepEqual(settings, ["kafka", "controllers", "zookeeper", "ksqldb"]);
-  });
-
-  it("are reported once for a missing Secret or key, and only until their volumes are mounted", () => {
-    const describePods = (message: string, isMounted = "False") =>
-      describeMissingVolumeSources(
-        ["a", "b"].map((uid) => ({
-          metadata: { namespace: "kafka", uid, labels: { app: "kafka-mirror-maker" } },
-          status: { phase: "Pending", conditions: [{ type: "PodReadyToStartContainers", status: isMounted }] },
-        })),
-        ["a", "b", "deleted"].map((uid) => ({
-          involvedObject: { uid },
-          message: `MountVolume.SetUp failed for volume "login-0" : ${message}`,
-        })),
-      ).join("\n");
-    assert.match(
-      describePods('secret "dr" not found'),
-      /^The pods of kafka-mirror-maker in namespace kafka cannot mount a volume: secret "dr" not found\. .* correct the name.*$/,
-    );
-    assert.match(describePods("references non-existent secret key: ca.crt"), /secret key: ca\.crt\.$/);
-    assert.equal(describePods('secret "dr" not found', "True"), "");
-    assert.equal(describePods("failed to sync secret cache: timed out waiting for the condition"), "");
   });
 
   it("are reported with their Kubernetes node and a remedy if that node is dead", () => {

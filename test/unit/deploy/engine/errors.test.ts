@@ -120,6 +120,13 @@ describe("deploy: the classification of engine failures", () => {
     assert.deepEqual(findRemediesForError('[ProgressDeadlineExceeded] ReplicaSet "ui" has timed out progressing.'), []);
   });
 
+  it("does not mistake a missing Secret that the program reads for a missing namespace", () => {
+    assert.match(
+      findRemediesForError("resource 'kafka/old-passwords' does not exist").join("\n"),
+      /^The stack reads the Secret "old-passwords".*$/,
+    );
+  });
+
   it("adds a remedy to known error messages", () => {
     const said = "0/1 nodes are available: 1 Insufficient memory.";
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));

@@ -1,4 +1,4 @@
-/** The check that the Secrets and ConfigMaps which the stack file names exist. read.test.ts covers the requests. */
+/** The check that the Secrets and ConfigMaps which the stack file specifies exist. read.test.ts covers the requests. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import type { ClusterNeeds } from "../../../../stacks/clusterCheck/needs.ts";
@@ -16,7 +16,8 @@ const WITH_ADDITIONS = {
   additions: {
     kafka: {
       envFrom: [{ configMapRef: { name: "flags" } }, { secretRef: { name: "extras", optional: true } }],
-      env: [{ name: "AGENT_KEY", valueFrom: { secretKeyRef: { name: "agent", key: "key" } } }],
+      env: [{ name: "AGENT_KEY", valueFrom: { secretKeyRef: { name: "agent", key: "agent" } } }],
+      volumes: [{ name: "unused", secret: { secretName: "unused" } }],
     },
   },
 } satisfies SettingsInput;
@@ -30,7 +31,7 @@ async function listPaths(input: SettingsInput, before?: SettingsInput): Promise<
   return [...problems.matchAll(/\[pod-reference-missing\] ([^\s:]+)/g)].map(([, path = ""]) => path).sort();
 }
 
-describe("a Secret or a ConfigMap that the stack file names", () => {
+describe("a Secret or a ConfigMap that the stack file specifies", () => {
   it("must exist before the deployment starts a pod that needs it", async () => {
     assert.match(
       await check(mirrorWith("dr-login"), allMissing, { before: BASE }),
@@ -40,14 +41,14 @@ describe("a Secret or a ConfigMap that the stack file names", () => {
     assert.equal(await check(mirrorWith("dr-login"), facts, { before: BASE }), "");
   });
 
-  it("is checked for additions, unless the reference is optional", async () => {
+  it("is checked for additions, unless the reference is optional or the volume is not mounted", async () => {
     assert.deepEqual(await listPaths(WITH_ADDITIONS, BASE), [
       "additions.kafka.envFrom[0].configMapRef.name",
       "additions.kafka.env[0].valueFrom.secretKeyRef.name",
     ]);
   });
 
-  it("is checked for each component, except for a CronJob, which no deployment waits for", async () => {
+  it("is checked for each component, except for backups, which no deployment waits for", async () => {
     const components: SettingsInput = {
       topics: { items: { orders: {} } },
       connect: {
@@ -61,7 +62,7 @@ describe("a Secret or a ConfigMap that the stack file names", () => {
         secret: "s3",
         plugin: { image: "tiered-plugin:1.1.1" },
       },
-      backup: { enabled: true, bucket: "backups", region: "eu-central-1", secret: "backup-keys" },
+      backup: { enabled: true, bucket: "backups", region: "eu-central-1", secret: "s3" },
     };
     assert.deepEqual(await listPaths({ ...BASE, ...components }), [
       "connect.connectors.copy.secrets.database",
@@ -74,6 +75,17 @@ describe("a Secret or a ConfigMap that the stack file names", () => {
     const changeTo = (change: SettingsInput) => listPaths({ ...WITH_ADDITIONS, ...change }, WITH_ADDITIONS);
     assert.equal((await changeTo({ kafka: { replicas: 3, config: { "queued.max.requests": 600 } } })).length, 2);
     assert.deepEqual(await changeTo({ topics: { items: { orders: {} } } }), []);
+  });
+
+  it("is checked for a Job that runs again with the same pod", async () => {
+    const stack: SettingsInput = {
+      ...BASE,
+      backup: { enabled: true, bucket: "backups", region: "eu-central-1", secret: "keys" },
+      additions: { "kafka-backup": { envFrom: [{ configMapRef: { name: "proxy" } }] } },
+    };
+    assert.deepEqual(await listPaths({ ...stack, kafka: { replicas: 3, heap: "300m" } }, stack), [
+      "additions.kafka-backup.envFrom[0].configMapRef.name",
+    ]);
   });
 
   it("is not checked if the stack creates it", async () => {
