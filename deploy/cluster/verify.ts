@@ -23,9 +23,9 @@ import type { EngineOptions } from "../engine/engine.ts";
 import { findFailingComponents, selectBlockedComponentWarnings } from "./blockedComponents.ts";
 import { checkClientCertificates } from "./clientCertificates/checks.ts";
 import { type JobWatchOptions, type PodRunResult, readJobPodSpec, runOneOffJob } from "./cluster.ts";
+import { diagnosePods } from "./diagnosis/podDiagnosis.ts";
 import { checkListenerCertificates } from "./network/listenerChecks.ts";
 import { checkKubernetesObjects, checkLoadBalancers } from "./objectChecks.ts";
-import { diagnosePods } from "./podDiagnosis.ts";
 import { checkRoutesIfAllowed } from "./rejectedRoutes.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
 import {

@@ -4,7 +4,7 @@
  */
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import { SKIP_AWAIT_ANNOTATION } from "../../components/shared/commonObjects.ts";
-import type { AwaitedWorkload } from "../cluster/forbiddenPods.ts";
+import type { AwaitedWorkload } from "../cluster/diagnosis/forbiddenPods.ts";
 import type { FailedResource } from "./errors.ts";
 
 /** A lasting refusal must be found by two polls in a row, so the wait ends after about a minute. */

@@ -1,6 +1,6 @@
 /** Connects the watchers of a running deployment to the stack's cluster. */
 import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
-import { type StuckPodWatcher, watchForStuckPods } from "../cluster/podWatch.ts";
+import { type StuckPodWatcher, watchForStuckPods } from "../cluster/diagnosis/podWatch.ts";
 import { type ActivityWatcher, watchActivity } from "../progress/activityWatch.ts";
 import { ADMISSION_POLL_MS, type AdmissionWatcher, watchForRefusedPods } from "./admissionWatch.ts";
 import type { EngineOptions } from "./engine.ts";
@@ -29,7 +29,7 @@ export function startPodWatcher(
       const [{ resolveStackAccess }, { diagnosePods }, { checkRoutesIfAllowed }, { findRejectedLoadBalancers }] =
         await Promise.all([
           import("../cluster/stackAccess.ts"),
-          import("../cluster/podDiagnosis.ts"),
+          import("../cluster/diagnosis/podDiagnosis.ts"),
           import("../cluster/rejectedRoutes.ts"),
           import("../cluster/network/warnings.ts"),
         ]);
@@ -78,7 +78,7 @@ export function startAdmissionWatcher(stack: string, options: WatchOptions): Adm
     const [{ resolveStackAccess }, { createKubernetesClient }, { readLastingRefusal }] = await Promise.all([
       import("../cluster/stackAccess.ts"),
       import("../../stacks/apiServer/client.ts"),
-      import("../cluster/forbiddenPods.ts"),
+      import("../cluster/diagnosis/forbiddenPods.ts"),
     ]);
     return readLastingRefusal(createKubernetesClient(resolveStackAccess(stack, options).access), workload, graceMs);
   }, period);

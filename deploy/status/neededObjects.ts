@@ -3,7 +3,7 @@ import type { V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import type { PlatformObject } from "../../components/shared/objects.ts";
-import { listRequiredReferences } from "../../components/shared/podReferences.ts";
+import { listRequiredReferences } from "../../stacks/clusterCheck/podReferences.ts";
 import { componentSpecsForSettings, ignoreObjectGenerationError } from "../../stacks/contents.ts";
 import type { Deployment, ObjectReference } from "./deployed.ts";
 import { nodeRoleOf, type Workloads } from "./workloads.ts";

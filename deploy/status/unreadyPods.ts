@@ -12,8 +12,8 @@ import {
   SETTINGS_SECTION_BY_APP,
 } from "../../components/shared/runtime/containerState.ts";
 import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
+import { memoryRemedy } from "../cluster/diagnosis/failingContainers.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
-import { memoryRemedy } from "../cluster/failingContainers.ts";
 import { describeExit, lastExitOf, readCrashCause } from "../cluster/logs/containerExit.ts";
 import { readWaitReason } from "../cluster/logs/containerLog.ts";
 import { findRemediesForError } from "../engine/remedies.ts";

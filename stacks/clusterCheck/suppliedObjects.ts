@@ -2,10 +2,10 @@
 import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import { listKubernetesObjects } from "../../components/shared/objects.ts";
-import { listRequiredReferences, type PodReference } from "../../components/shared/podReferences.ts";
 import { formatSettingPath, getAtPath, type SettingPathSegment } from "../../components/shared/settings/path.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { componentSpecsForSettings } from "../contents.ts";
+import { listRequiredReferences, type PodReference } from "./podReferences.ts";
 import { type Workload, workloadTitle } from "./workloads.ts";
 
 export interface SuppliedObject extends PodReference {

@@ -9,8 +9,9 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
-import type { Settings } from "../../components/settings.ts";
+import { type Settings, settingsToJsonObject } from "../../components/settings.ts";
 import { type ComponentSpec, mapKubernetesObjects, withIgnoredChanges } from "../../components/shared/objects.ts";
+import { getAtPath, parseSettingPath } from "../../components/shared/settings/path.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
 import { withDeploymentHistory } from "./history.ts";
@@ -69,6 +70,23 @@ export function unfinishedFirstPoolSettings(
 ): AppliedSettingsByPath[] {
   if (applied !== undefined || record?.isNew !== true) return [];
   return record.begun.filter(includesPools).map((begun) => ({ ...filterShared(next, false), ...begun }));
+}
+
+/**
+ * Returns the remedy for a change that conflicts with an interrupted deployment. It asks only for the settings that nodes
+ * share, because another setting may be the reason why that deployment failed.
+ * @param begun the settings of the last interrupted deployment, which the rules have accepted after all earlier ones
+ */
+export function formatInterruptedRemedy(begun: AppliedSettingsByPath, next: Settings): string {
+  const [values, tree] = [flattenAppliedSettings(next), settingsToJsonObject(next)];
+  // The remedy must not declare a user or a pool that the stack file leaves out.
+  const isDeclared = (keys: readonly string[]): boolean =>
+    getAtPath(tree, keys) !== undefined || keys.some((_, length) => getAtPath(tree, keys.slice(0, length)) === null);
+  const assignments = Object.entries(filterShared(begun, true))
+    .filter(([path, value]) => value !== values[path] && isDeclared(parseSettingPath(path)))
+    .map(([path, value]) => `${path}=${value.replace(/^"([a-z][\w-]*)"$/, "$1")}`);
+  const first = assignments.length === 0 ? "deploy its settings" : `set ${assignments.join(", ")}, and deploy`;
+  return `to finish the interrupted deployment, ${first}; if it changed no node, you can override this rule instead`;
 }
 
 const joinIds = (voters: readonly number[] = []): string => voters.join();

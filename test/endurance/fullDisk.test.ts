@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
-import { describeWaitingKafkaNodes } from "../../deploy/cluster/waitingNodes.ts";
+import { describeWaitingKafkaNodes } from "../../deploy/cluster/diagnosis/waitingNodes.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
 import { type LogRecord, readTopic } from "../support/clients/topicReader.ts";

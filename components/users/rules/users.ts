@@ -257,7 +257,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
         ? {
             found: `queueConsumer, with Kafka ${version}`,
             expected: "Kafka 4.2 or newer",
-            remedy: "set role=consumer, or upgrade first",
+            remedy: "change the role to consumer, or upgrade first",
           }
         : {
             // This is only a warning, because the metadata version is raised later in an upgrade.

@@ -1,9 +1,9 @@
 /** Reads the facts for all checks from the API server, in parallel. No request changes anything in the cluster. */
 import type { Settings } from "../../../components/settings.ts";
-import type { PodReference } from "../../../components/shared/podReferences.ts";
 import { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 import type { ClusterFacts, SkippedCheck } from "../facts.ts";
 import type { ClusterNeeds } from "../needs.ts";
+import type { PodReference } from "../podReferences.ts";
 import { referenceKey } from "../suppliedObjects.ts";
 import { readAdmission } from "./admission.ts";
 import { readClaimAdmission } from "./claims.ts";

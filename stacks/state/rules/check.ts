@@ -12,7 +12,7 @@ import { teamProblemRelocator } from "../../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSettings } from "../appliedSettings.ts";
 import type { DeployedObjects } from "../deployedObjects.ts";
 import type { PlatformIdentity } from "../identity.ts";
-import { unfinishedFirstPoolSettings, unfinishedNodeSettings } from "../interrupted.ts";
+import { formatInterruptedRemedy, unfinishedFirstPoolSettings, unfinishedNodeSettings } from "../interrupted.ts";
 import type { PreviousUpdate } from "../read.ts";
 import type { UsedIdentities } from "../usedIdentities/format.ts";
 import { findUsedIdentities } from "../usedIdentities/stored.ts";
@@ -120,9 +120,7 @@ function problemsFromUnfinished(
       ...(problem.message === undefined
         ? {}
         : { message: `${problem.message} Some nodes may have the settings of an interrupted deployment.` }),
-      remedy: hasOwnRemedy(problem)
-        ? problem.remedy
-        : `finish the interrupted deployment with its settings first (if it changed no node, you can override this rule instead), and then ${problem.remedy}`,
+      remedy: hasOwnRemedy(problem) ? problem.remedy : formatInterruptedRemedy(settings.at(-1) ?? {}, next),
     }));
 }
 

@@ -99,7 +99,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
             expected: `generation ${before.generation} to stay valid for one more deployment`,
             remedy:
               `set ${setting}=${before.generation + 1} and ${userPath(name, "credential", "keepPrevious")}=true; once all clients use the ` +
-              "new Secret, set keepPrevious=false and deploy again",
+              "new Secret, change keepPrevious to false and deploy again",
           },
         ];
       }),
@@ -125,7 +125,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
             path: userPath(name, "namespaces"),
             found: `without ${lost} (previously with it), and the same ${credential}`,
             expected: `a new ${credential}`,
-            remedy: `set ${userPath(name, "credential")}={ generation: ${before.generation + 1}, keepPrevious: true }, and keepPrevious=false in the next deployment`,
+            remedy: `set ${userPath(name, "credential")}={ generation: ${before.generation + 1}, keepPrevious: true }, and change keepPrevious to false in the next deployment`,
           },
         ];
       }),

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { planBenchmarkJob } from "../../../../cli/commands/benchmarkRun.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
-import { describeUnscheduledPod } from "../../../../deploy/cluster/podDiagnosis.ts";
+import { describeUnscheduledPod } from "../../../../deploy/cluster/diagnosis/podDiagnosis.ts";
 import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/steps/volumes.ts";
 import { POOL_LABEL } from "../../../../kafka/brokers/ids.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { V1Pod } from "@kubernetes/client-node";
-import { diagnoseContainers } from "../../../../deploy/cluster/failingContainers.ts";
+import { diagnoseContainers } from "../../../../deploy/cluster/diagnosis/failingContainers.ts";
 import { findAgentContainer, findAgentStatus } from "../../../../deploy/cluster/logs/agentContainer.ts";
 import { findUnreadyContainer } from "../../../../deploy/cluster/logs/containerLog.ts";
 

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { describeMissingVolumeSources } from "../../../../deploy/cluster/missingVolumeSources.ts";
+import { describeMissingVolumeSources } from "../../../../deploy/cluster/diagnosis/missingVolumeSources.ts";
 
 function describePods(message: string, isMounted = "False") {
   const items = ["a", "b", "deleted"].map((uid) => ({

@@ -6,8 +6,8 @@ import {
   describeDeadNodes,
   describeUnscheduledPod,
   type PodDiagnosis,
-} from "../../../../deploy/cluster/podDiagnosis.ts";
-import { watchForStuckPods } from "../../../../deploy/cluster/podWatch.ts";
+} from "../../../../deploy/cluster/diagnosis/podDiagnosis.ts";
+import { watchForStuckPods } from "../../../../deploy/cluster/diagnosis/podWatch.ts";
 import type { Message, Step } from "../../../../deploy/engine/results.ts";
 
 const step: Step = {

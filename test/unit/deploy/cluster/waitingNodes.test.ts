@@ -1,6 +1,6 @@
 /** Tests the messages about Kafka nodes that are waiting to start their server. */
 import assert from "node:assert/strict";
-import { describeWaitingKafkaNodes } from "../../../../deploy/cluster/waitingNodes.ts";
+import { describeWaitingKafkaNodes } from "../../../../deploy/cluster/diagnosis/waitingNodes.ts";
 import { startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
 
 describe("deploy: Kafka and ZooKeeper nodes that wait to start", () => {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
-import { findLastingRefusal, readLastingRefusal } from "../../../../deploy/cluster/forbiddenPods.ts";
+import { findLastingRefusal, readLastingRefusal } from "../../../../deploy/cluster/diagnosis/forbiddenPods.ts";
 import { watchForRefusedPods } from "../../../../deploy/engine/admissionWatch.ts";
 import { classifyEngineFailure } from "../../../../deploy/engine/classify.ts";
 import { createEngineEventCollector } from "../../../../deploy/engine/collect.ts";

@@ -4,7 +4,7 @@ import type { PreflightInput } from "../../../../../components/rollout/job/index
 import { findImagePullProblems, type ImageCheckSpec } from "../../../../../components/rollout/job/preflight/images.ts";
 import { listWorkloads } from "../../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../../components/shared/settings/path.ts";
-import { diagnoseContainers } from "../../../../../deploy/cluster/failingContainers.ts";
+import { diagnoseContainers } from "../../../../../deploy/cluster/diagnosis/failingContainers.ts";
 import { findRemediesForError } from "../../../../../deploy/engine/remedies.ts";
 import { parseJobActivity } from "../../../../../deploy/progress/activity.ts";
 import { componentSpecsForSettings } from "../../../../../stacks/contents.ts";

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { SettingsInput } from "../../../../../components/schema.ts";
+import { withEdits } from "../../../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../../../components/shared/settings/problem.ts";
 import type { MigrationPhase } from "../../../../../kafka/coordination.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
@@ -10,6 +11,7 @@ import { type PreviousUpdate, parseRolloutRecord } from "../../../../../stacks/s
 import { formatPodSetLines } from "../../../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
 import { uncheckedSettings } from "../../../../support/settings/changes.ts";
+import { readAdvice } from "../../../../support/trials/advice.ts";
 
 const FORMER = { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } };
 const NEXT = { client: { port: 9192 }, replication: { port: 9191 }, controller: { port: 9193 } };
@@ -57,6 +59,16 @@ class Ups {
       throw error;
     }
     return assert.fail("not refused");
+  }
+  /** Deploys the refused stack file with the assignments of its remedy, and returns that file. */
+  followRemedy(input: SettingsInput): SettingsInput {
+    const { steps } = readAdvice(this.refused(input), "dev", input);
+    const edited = withEdits(
+      input,
+      steps.flatMap((step) => (step.kind === "edit" ? step.edits : [])),
+    );
+    this.done(edited);
+    return edited;
   }
 }
 
@@ -129,6 +141,7 @@ describe("a change after an interrupted deployment", () => {
       assert.match(ups.refused(other), rule);
       ups.done(from).done(other);
       new Ups().done(from).cutShort(half).done(half);
+      new Ups().done(from).cutShort(half).followRemedy(other);
     });
   }
 
@@ -137,11 +150,12 @@ describe("a change after an interrupted deployment", () => {
     const text = ups.refused(ALONE);
     assert.match(text, /^1 problem with the change\n/);
     assert.match(text, /previously scram-tls with plaintext alongside\), compared with an interrupted deployment$/m);
-    assert.match(text, /Fix: +finish the interrupted deployment .* next step, set security\.mode=plaintext, /);
+    assert.match(text, /Fix: +to finish the interrupted deployment, set .*security\.mode=scram-tls, /);
     // An interrupted rollback also leaves some nodes with the newer settings.
     ups.cutShort(BESIDE);
     assert.match(ups.refused(ALONE), /compared with an interrupted deployment/);
     ups.done(BESIDE).done(ALONE);
+    new Ups().done(BESIDE).cutShort(IN_USE).cutShort(BESIDE).followRemedy(ALONE);
   });
 
   it("R-TLS-03 R-USR-11 cannot roll back the last step of a CA or password rotation", () => {
@@ -167,7 +181,8 @@ describe("a change after an interrupted deployment", () => {
       ups.refused(app({})),
       /^1 problem with the change\n\nerror: .*\n +\[password-replaced-at-once\] users\.items\["an app"\]\.credential\.generation\n +Found: +1\b/,
     );
-    ups.done(app(next)).done(app({ generation: 2 }));
+    assert.deepEqual(ups.followRemedy(app({})), app(next));
+    ups.done(app({ generation: 2 }));
   });
 
   it("R-PRG-15 may repeat the same settings, even if they add users", () => {
@@ -191,6 +206,7 @@ describe("a change after an interrupted deployment", () => {
       /^1 problem with the change\n\nerror: .*\n +\[coordination-jump\] coordination\.phase\n +Found: .* compared with an interrupted deployment/,
     );
     ups.cutShort(at("kraft")).done(at("kraft")).done(at("kraft", "kraft"));
+    new Ups().done(at("brokers-kraft")).cutShort(at("kraft")).followRemedy(at("dual-write"));
     new Ups().done(at("controllers")).cutShort(at("dual-write")).done(at("controllers"));
   });
 

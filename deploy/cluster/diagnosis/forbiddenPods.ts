@@ -3,7 +3,7 @@
  * the workload's controller show the reason.
  */
 import type { CoreV1Event, V1Pod } from "@kubernetes/client-node";
-import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubernetesClient } from "../../../stacks/apiServer/client.ts";
 
 /** A workload that a deployment is waiting for. */
 export interface AwaitedWorkload {

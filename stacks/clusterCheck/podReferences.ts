@@ -1,6 +1,6 @@
 /** Finds the objects to which a pod refers. */
 import type { V1PodSpec } from "@kubernetes/client-node";
-import type { ApiJson } from "./runtime/apiObjects.ts";
+import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
 
 export interface PodReference {
   readonly kind: "ConfigMap" | "Secret";

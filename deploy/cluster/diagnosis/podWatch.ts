@@ -3,7 +3,7 @@
  * pods are not ready.
  */
 
-import type { DeployEvent, Message } from "../engine/results.ts";
+import type { DeployEvent, Message } from "../../engine/results.ts";
 import type { PodDiagnosis } from "./podDiagnosis.ts";
 
 /** Steps that finish within one interval are never checked. */

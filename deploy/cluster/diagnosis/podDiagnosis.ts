@@ -5,13 +5,13 @@
  */
 
 import type { V1ContainerStatus } from "@kubernetes/client-node";
-import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../components/shared/labels.ts";
-import { SETTINGS_SECTION_BY_APP } from "../../components/shared/runtime/containerState.ts";
-import { SHARED_SERVICES } from "../../components/shared/services.ts";
-import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
-import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
-import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
-import { findRemediesForError } from "../engine/remedies.ts";
+import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../../components/shared/labels.ts";
+import { SETTINGS_SECTION_BY_APP } from "../../../components/shared/runtime/containerState.ts";
+import { SHARED_SERVICES } from "../../../components/shared/services.ts";
+import { POOL_LABEL } from "../../../kafka/brokers/ids.ts";
+import { createKubernetesClient } from "../../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
+import { findRemediesForError } from "../../engine/remedies.ts";
 import { diagnoseContainers } from "./failingContainers.ts";
 import { describeMissingVolumeSources } from "./missingVolumeSources.ts";
 import { describeWaitingKafkaNodes } from "./waitingNodes.ts";

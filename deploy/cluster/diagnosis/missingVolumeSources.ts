@@ -1,7 +1,7 @@
 /** Explains pods that cannot mount a Secret or a ConfigMap. Their status shows no cause, so it is read from events. */
 import type { CoreV1Event, V1Pod } from "@kubernetes/client-node";
-import { groupBy } from "../../kafka/values/lists.ts";
-import { findRemediesForError } from "../engine/remedies.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { findRemediesForError } from "../../engine/remedies.ts";
 
 type Pod = Pick<V1Pod, "metadata" | "status">;
 

@@ -2,7 +2,7 @@
  * Explains containers that cannot be pulled, run out of memory, keep crashing or keep a Job from finishing. Pulumi keeps
  * waiting for their pods without a remedy.
  */
-import { isConnectorRestartsName } from "../../components/connect/autoRestart.ts";
+import { isConnectorRestartsName } from "../../../components/connect/autoRestart.ts";
 import {
   type ContainerStatus,
   imagePullRemedy,
@@ -11,7 +11,7 @@ import {
   isImagePullFailing,
   ranOutOfMemory,
   SETTINGS_SECTION_BY_APP,
-} from "../../components/shared/runtime/containerState.ts";
+} from "../../../components/shared/runtime/containerState.ts";
 
 export interface ContainerFailure {
   /** The text contains no counts or times, so that it stays the same and is printed only once. */

@@ -3,9 +3,9 @@
  * pods as running.
  */
 import type { CoreV1Api, V1Pod } from "@kubernetes/client-node";
-import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
-import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
-import { readWaitReason } from "./logs/containerLog.ts";
+import { createKubernetesClient } from "../../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
+import { readWaitReason } from "../logs/containerLog.ts";
 
 /** The containers that run the startup script: Kafka's main container and ZooKeeper's init container. */
 const STARTUP_CONTAINERS = ["kafka", "prepare"];
