@@ -650,6 +650,8 @@ endurance/sharedHost:
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
+endurance/trialRegressions:
+  class: release
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]

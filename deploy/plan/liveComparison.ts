@@ -13,6 +13,7 @@ import { findTopicsWithFewReplicas } from "../../kafka/admin/fewReplicas.ts";
 import { describeRestartDowntime } from "../../kafka/admin/restartDowntime.ts";
 import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { teamProblemRelocator } from "../../stacks/settings/teams/problemLocation.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
 import { COMPACTION_ENDED_RULE_ID, REPLICATION_CHANGED_RULE_ID } from "../../stacks/state/rules/topics.ts";
@@ -41,14 +42,18 @@ export interface PlanToCompare {
 
 const TOPIC_REFUSED_RULE_ID = "topic-differs";
 
-const toRefusal = (topic: string, difference: TopicDifference, remedy: string): RefusedProblem => ({
-  rule: TOPIC_REFUSED_RULE_ID,
-  message: `The reconcile Job would refuse ${topic === UNDECLARED_TOPICS ? "a default of the brokers" : `topic ${topic}`}, so the deployment would fail.`,
-  path: topic === UNDECLARED_TOPICS ? "kafka" : formatSettingPath(["topics", "items", topic]),
-  found: `${difference.key} ${formatKafkaValue(difference.key, difference.found)} in Kafka`,
-  expected: `${formatKafkaValue(difference.key, difference.wanted)}, as the stack file specifies`,
-  remedy,
-});
+function toRefusal(topic: string, difference: TopicDifference, remedy: string): RefusedProblem {
+  const path = topic === UNDECLARED_TOPICS ? "kafka" : formatSettingPath(["topics", "items", topic]);
+  return {
+    rule: TOPIC_REFUSED_RULE_ID,
+    message: `The reconcile Job would refuse ${topic === UNDECLARED_TOPICS ? "a default of the brokers" : `topic ${topic}`}, so the deployment would fail.`,
+    path,
+    found: `${difference.key} ${formatKafkaValue(difference.key, difference.found)} in Kafka`,
+    expected: `${formatKafkaValue(difference.key, difference.wanted)}, as the stack file specifies`,
+    // The Job does not know where a topic is declared, so its remedies have only the last key of a setting.
+    remedy: remedy.replace(/\bset (?=\w+=)/, () => `set ${path}.`),
+  };
+}
 
 interface TopicDifference {
   readonly key: string;
@@ -111,7 +116,7 @@ export async function compareWithKafka(
         action.kind === "refuse" ? toRefusal(action.topic, { ...action, key: action.field }, action.reason) : [],
       ),
       ...unapproved.flatMap((loss) => (loss.isRefused ? toRefusal(loss.topic, loss, formatLossRemedy(loss)) : [])),
-    ],
+    ].map(teamProblemRelocator(planned)),
     warnings: unapproved.filter(({ isRefused }) => !isRefused).map(formatUnapprovedLoss),
   };
 }

@@ -179,7 +179,7 @@ function planTopic(
       field: "partitions",
       found: actual.partitions,
       wanted: spec.partitions,
-      reason: `Kafka cannot remove partitions; set partitions to ${actual.partitions} or more, or set recreate on this topic, which deletes its data`,
+      reason: `Kafka cannot remove partitions; set partitions=${actual.partitions}, or set recreate on this topic, which deletes its data`,
     });
   }
   if (spec.replicationFactor !== actual.replicationFactor && !movesReplicas) {
@@ -189,7 +189,7 @@ function planTopic(
       field: "replication.factor",
       found: actual.replicationFactor,
       wanted: spec.replicationFactor,
-      reason: `the replication factor is only changed if you allow it; set replicationFactor to ${actual.replicationFactor}, or allow the rule replication-factor-changed for one deployment`,
+      reason: `the replication factor is only changed if you allow it; set replicationFactor=${actual.replicationFactor}, or allow the rule replication-factor-changed for one deployment`,
     });
   }
   const [previous, next] = [actual.config, spec.config].map((config) => ({ ...actual.defaults, ...config })) as [
@@ -208,7 +208,7 @@ function planTopic(
       found: previous[CLEANUP_POLICY_KEY] ?? "default",
       wanted: spec.config[CLEANUP_POLICY_KEY] ?? "default",
       reason:
-        "the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
+        "the latest record of a key could be deleted by age or size; set cleanupPolicy=compact, or allow the rule compaction-ended for one deployment",
     });
   }
   const deletesByRetention = (next[CLEANUP_POLICY_KEY] ?? "delete").includes("delete");

@@ -8,6 +8,8 @@ import { createTeamOwnerLookup, type Team } from "../../../components/teams/requ
 /** Matches paths such as `topics.items["shop.orders"].retention` and `topics.items.old_orders.retention`. */
 const ITEM_PATH = /^(topics|users)\.items(?:\[("(?:[^"\\]|\\.)*")\]|\.([\w-]+))(.*)$/;
 
+type LocatedProblem = Pick<SettingsProblem, "path" | "message" | "remedy">;
+
 export interface TopicOrUserRef {
   readonly map: "topics" | "users";
   /** The full name, as it appears in Kafka. */
@@ -19,11 +21,11 @@ export interface TopicOrUserRef {
  * @param teamOf returns the team that owns an item, or undefined if the stack file declares it
  * @param locate returns the file that declares an item, given its keys in that file
  */
-export function relocateProblemToTeamFile(
-  problem: SettingsProblem,
+export function relocateProblemToTeamFile<Problem extends LocatedProblem>(
+  problem: Problem,
   teamOf: (item: TopicOrUserRef) => Team | undefined,
   locate: (team: Team, keys: readonly string[]) => string,
-): SettingsProblem {
+): Problem {
   const [, map, quoted = '""', plain, rest = ""] = ITEM_PATH.exec(problem.path) ?? [];
   if (map !== "topics" && map !== "users") return problem;
   const name = plain ?? (JSON.parse(quoted) as string);
@@ -51,7 +53,7 @@ export function teamProblemRelocator({
   teams,
   topics,
   users,
-}: Pick<Settings, "teams" | "topics" | "users">): (problem: SettingsProblem) => SettingsProblem {
+}: Pick<Settings, "teams" | "topics" | "users">): <Problem extends LocatedProblem>(problem: Problem) => Problem {
   if (teams === undefined) return (problem) => problem;
   const owners = createTeamOwnerLookup(Object.values(teams.items));
   const declaredTopics = new Set(topics.items.map(({ name }) => name));

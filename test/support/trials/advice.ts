@@ -43,10 +43,21 @@ const listRemedies = (output: string): string[] =>
 export const listRefusedPaths = (output: string): string[][] =>
   [...output.matchAll(/^ *error: .*\n +\[[\w-]+\] (\S+)/gm)].map(([, path = ""]) => parseSettingPath(path));
 
+/** Matches a line of a failed drift check. It begins with the topic, so its remedy has only the last key of a setting. */
+const DIFFERENCE = /^ *(.+?): [\w.]+: Kafka has .*/gm;
+
 function readEdits(output: string, settings: JsonObject): TreeEdit[] {
-  const remedies = listRemedies(output);
-  const assignments = remedies.flatMap((remedy) => readAssignments(remedy.replaceAll(/`[^`]*`/g, "")));
-  const losses = remedies
+  const [remedies, differences] = [listRemedies(output), [...output.matchAll(DIFFERENCE)]];
+  const assignments = [
+    ...remedies.flatMap((remedy) => readAssignments(remedy.replaceAll(/`[^`]*`/g, ""))),
+    ...differences.flatMap(([line, topic = ""]) =>
+      readAssignments(/; set \S+/.exec(line)?.[0] ?? "").map(({ path, value }) => ({
+        path: ["topics", "items", topic, ...path],
+        value,
+      })),
+    ),
+  ];
+  const losses = [...remedies, ...differences.map(([line]) => line)]
     .filter((remedy) => remedy.includes("allowDataLoss"))
     .flatMap((remedy) =>
       [...remedy.matchAll(/"(?:[^"\\]|\\.)*: (?:[^"\\]|\\.)*"/g)].map(([line]) => parse(line) as string),
@@ -60,13 +71,14 @@ function readEdits(output: string, settings: JsonObject): TreeEdit[] {
 function readCommands(output: string, stack: string): Step[] {
   const text = output
     .replaceAll(" && ", "\n")
-    .replaceAll("$(date +%s)", "advised")
+    .replaceAll("$(date +%s)", String(Math.floor(Date.now() / 1000)))
     .replaceAll("--from-file=<key>=<file>", "--from-literal=key=value");
   const lines = new Set([...text.matchAll(/npx kafka-platform ([^`\n]+)/g)].map(([, line = ""]) => line));
   const own = [...lines].flatMap((line): Step[] => {
     const words = line.split(" ").filter((word) => word !== stack && word !== "<stack>");
     const [name = ""] = words;
     if (DEPLOYING_COMMANDS.includes(name)) return [{ kind: "deploy", way: "yes", words }];
+    if (name === "exec") return [{ kind: "kafkaTool", words: words.slice(2).map((word) => word.replaceAll("'", "")) }];
     if (ASKING_COMMANDS.includes(name)) return [{ kind: "command", words: [...words, "--yes"] }];
     return name === "resume" ? [{ kind: "command", words }] : [];
   });

@@ -97,7 +97,7 @@ describe("topic plan", () => {
       { config: { "cleanup.policy": "delete" } },
       { config: {}, defaults: { "cleanup.policy": "compact" } },
       [
-        "! refuse user.events  cleanup.policy compact → delete: the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
+        "! refuse user.events  cleanup.policy compact → delete: the latest record of a key could be deleted by age or size; set cleanupPolicy=compact, or allow the rule compaction-ended for one deployment",
       ],
     ],
     [
@@ -105,7 +105,7 @@ describe("topic plan", () => {
       { config: { "cleanup.policy": "compact,delete", "retention.ms": "-1" } },
       { config: { "cleanup.policy": "compact" }, defaults: { "retention.bytes": "1048576" } },
       [
-        "! refuse user.events  cleanup.policy compact → compact,delete: the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
+        "! refuse user.events  cleanup.policy compact → compact,delete: the latest record of a key could be deleted by age or size; set cleanupPolicy=compact, or allow the rule compaction-ended for one deployment",
       ],
     ],
     [
@@ -144,7 +144,7 @@ describe("topic plan", () => {
 
   it("R-TOP-09 rejects fewer partitions, and gives a remedy", () => {
     assert.deepEqual(lines(wanted({ partitions: 6 }), found()), [
-      "! refuse user.events  partitions 12 → 6: Kafka cannot remove partitions; set partitions to 12 or more, or set recreate on this topic, which deletes its data",
+      "! refuse user.events  partitions 12 → 6: Kafka cannot remove partitions; set partitions=12, or set recreate on this topic, which deletes its data",
     ]);
   });
 

@@ -40,7 +40,7 @@ describe("reconcile", () => {
     assert.deepEqual(changes(kafka), ["CreateTopics"]);
     assert.match(
       out.terminationMessage[0] ?? "",
-      /^a: partitions: Kafka has 6, the stack file says 3\. .*set partitions to 6/,
+      /^a: partitions: Kafka has 6, the stack file says 3\. .*set partitions=6/,
     );
   });
 

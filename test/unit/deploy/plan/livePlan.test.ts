@@ -79,6 +79,7 @@ describe("a preview that can read Kafka", () => {
         error.problems.map(({ rule, path, found }) => [rule, path, found]),
         [["topic-differs", "topics.items.orders", "partitions 12 in Kafka"]],
       );
+      assert.match(error.problems[0]?.remedy ?? "", /; set topics\.items\.orders\.partitions=12, or /);
       assert.equal(exitCodeForError(error), 3);
       return true;
     });
