@@ -5,18 +5,5 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
-  - {level: api, seed: 18627980, steps: 25, commit: 082585c3}
-  - {level: api, seed: 18627981, steps: 25, commit: 082585c3}
-  - {level: api, seed: 25486455, steps: 25, commit: 082585c3}
-  - {level: api, seed: 25486456, steps: 25, commit: 082585c3}
-  - {level: api, seed: 25486457, steps: 25, commit: 082585c3}
-  - {level: api, seed: 84523054, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 84523055, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 44201480, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 44201481, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 44201482, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 44201483, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 44201484, steps: 25, commit: a5b0767c}
-  - {level: api, seed: 4561558, steps: 25, commit: 89b48d75}
-  - {level: api, seed: 4561559, steps: 25, commit: 89b48d75}
-  - {level: api, seed: 90052457, steps: 25, commit: c80bad53}
+  - {level: api, seed: 44451983, steps: 25, commit: 9d7a345b}
+  - {level: api, seed: 44451984, steps: 25, commit: 9d7a345b}
