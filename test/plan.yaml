@@ -85,6 +85,7 @@ clouds/s3State:
 clouds/trialRegressions:
   class: rotation
   folders: [test/support/trials, stacks/state, stacks/maintenance, deploy/plan, deploy/status]
+  last: {passed: 6, seconds: 761, date: 2027-01-05, commit: 9d7a345b}
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/statefulSet.ts, components/shared/statefulSets.ts]
@@ -652,6 +653,7 @@ endurance/tokens:
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
 endurance/trialRegressions:
   class: release
+  last: {passed: 1, seconds: 393, date: 2027-01-05, commit: 9d7a345b}
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]
