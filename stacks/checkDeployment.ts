@@ -35,7 +35,7 @@ import { readPulumiConfig } from "./settings/files/source.ts";
 import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
-import { listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
+import { type FixedObject, listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
 import { readRolledOutTemplates } from "./state/livePods/sets.ts";
 import { findOutdatedPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
@@ -76,7 +76,7 @@ export interface CheckedDeployment {
   /** Set in the preview of a new platform, which does not know the ID of its Kafka cluster. */
   readonly isFirstPreview: boolean;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
-  readonly fixedObjects: readonly LiveKubernetesObject[];
+  readonly fixedObjects: readonly FixedObject[];
   /** The unchanged objects in Pulumi's state. The list is empty unless the deploy library has found them reliable. */
   readonly storedObjects: readonly LiveKubernetesObject[];
   /** How many deployments had found an unfinished predecessor before this one. */
@@ -270,7 +270,9 @@ async function runChecks(
     fieldManagerOf: deploymentMarker.isEnabled(settings)
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
       : undefined,
-    fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
+    fixedObjects: pulumi.runtime.isDryRun()
+      ? listObjectsWithFixedField(await listCreatedObjects(), request.isStateReliable === false ? [] : stored)
+      : [],
     storedObjects: request.isStateReliable === true ? selectUnchangedObjects(previous, settings, stored) : [],
     lastResumed: previous.record?.resumed,
     podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets, needsWindow }),

@@ -179,7 +179,7 @@ export async function runOperation<T>(
         env: { ...options.env, ...contextEnv },
       });
     }
-    if ((await hasFailed) === false) channel?.extendRequest({ isStateReliable: true });
+    channel?.extendRequest({ isStateReliable: (await hasFailed) === false });
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
     const [planned, settings] = [createPlanRecorder(), createSettingsRecorder()];

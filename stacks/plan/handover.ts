@@ -29,7 +29,7 @@ export interface PlanRequest {
   /**
    * Whether the stored objects show what the engine compares and would send for an ignored field. They do not if the
    * engine refreshes, or after a failed update, which stores the new inputs in the object but keeps the old ones for the
-   * engine. Ignoring a field would then leave its change out.
+   * engine. Ignoring a field would then leave its change out. With plain `pulumi`, the answer is not known.
    */
   readonly isStateReliable?: boolean;
 }

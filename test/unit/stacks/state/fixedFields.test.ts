@@ -5,12 +5,17 @@ import { avoidFixedFields, listObjectsWithFixedField } from "../../../../stacks/
 
 const fieldsV1 = { "f:spec": { "f:maxUnavailable": {}, "f:updateStrategy": { "f:rollingUpdate": {} } } };
 
-/** Returns the `spec` in a preview, if a request of the given operation has set the fields of the running object. */
-function previewed(kind: string, operation: string, spec: Record<string, unknown>) {
-  const live = [{ kind, metadata: { name: "kafka", managedFields: [{ operation, fieldsV1 }] } }];
-  const args = { type: `kubernetes:group/v1:${kind}`, props: { metadata: { name: "kafka" }, spec }, opts: {} };
-  return (avoidFixedFields(listObjectsWithFixedField(live))(args as never)?.props["spec"] ?? spec) as typeof spec;
+/** Transforms an object for a preview, if a request of the given operation has set the fields of the running object. */
+function transform(kind: string, operation: string, spec: object, storedSpec?: object, fields: object = fieldsV1) {
+  const metadata = { name: "kafka" };
+  const live = [{ kind, metadata: { ...metadata, managedFields: [{ operation, fieldsV1: fields }] } }];
+  const stored = storedSpec === undefined ? [] : [{ kind, metadata, spec: storedSpec }];
+  const args = { type: `kubernetes:group/v1:${kind}`, props: { metadata, spec }, opts: { ignoreChanges: ["status"] } };
+  return avoidFixedFields(listObjectsWithFixedField(live, stored))(args as never) ?? args;
 }
+
+const previewed = (...args: Parameters<typeof transform>) =>
+  transform(...args).props["spec"] as Record<string, unknown>;
 
 describe("the preview of an object that a plain request has created", () => {
   it("keeps the update strategy of a StatefulSet", () => {
@@ -25,5 +30,29 @@ describe("the preview of an object that a plain request has created", () => {
     assert.ok(pulumi.Output.isInstance(previewed(kind, "Update", { minAvailable: 5 })["minAvailable"]));
     assert.deepEqual(previewed(kind, "Update", { maxUnavailable: 1 }), { maxUnavailable: 1 });
     assert.deepEqual(previewed(kind, "Apply", { minAvailable: 5 }), { minAvailable: 5 });
+  });
+});
+
+describe("the preview of an object in which kubectl has replaced a field with its alternative", () => {
+  it("ignores the field if the state already has the program's value, so that no update appears", () => {
+    for (const [kind, spec, path] of [
+      ["PodDisruptionBudget", { minAvailable: 2 }, "spec"],
+      ["StatefulSet", { replicas: 3, updateStrategy: { type: "OnDelete" } }, "spec.updateStrategy"],
+    ] as const) {
+      const { props, opts } = transform(kind, "Update", spec, spec);
+      assert.deepEqual(props["spec"], spec);
+      assert.deepEqual(opts.ignoreChanges, ["status", path]);
+    }
+  });
+
+  it("shows the update if the program's value has changed", () => {
+    const spec = previewed("PodDisruptionBudget", "Update", { minAvailable: 2 }, { minAvailable: 1 });
+    assert.ok(pulumi.Output.isInstance(spec["minAvailable"]));
+  });
+
+  it("leaves `maxUnavailable` unknown if a refresh restores it", () => {
+    const fields = { "f:spec": { "f:minAvailable": {} } };
+    const spec = previewed("PodDisruptionBudget", "Update", { maxUnavailable: 1 }, undefined, fields);
+    assert.ok(pulumi.Output.isInstance(spec["maxUnavailable"]));
   });
 });
