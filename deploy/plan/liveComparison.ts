@@ -42,20 +42,32 @@ export interface PlanToCompare {
 
 const TOPIC_REFUSED_RULE_ID = "topic-differs";
 
-function toRefusal(topic: string, difference: TopicDifference, remedy: string): RefusedProblem {
+/** The alternatives in the Job's remedies that use a key which a team's file does not have. */
+const STACK_ONLY_ALTERNATIVES = /set replicationFactor=\d+, or |, or set recreate .*/;
+
+/** Turns a difference for which the reconcile Job would fail into a problem of the file that declares the topic. */
+export function toRefusal(
+  planned: AppliedSettings,
+  { topic, ...difference }: TopicDifference,
+  remedy: string,
+): RefusedProblem {
   const path = topic === UNDECLARED_TOPICS ? "kafka" : formatSettingPath(["topics", "items", topic]);
-  return {
+  const relocate = teamProblemRelocator(planned);
+  const isOfTeam = relocate({ path, remedy }).path !== path;
+  const ownRemedy = isOfTeam ? remedy.replace(STACK_ONLY_ALTERNATIVES, "") : remedy;
+  return relocate({
     rule: TOPIC_REFUSED_RULE_ID,
     message: `The reconcile Job would refuse ${topic === UNDECLARED_TOPICS ? "a default of the brokers" : `topic ${topic}`}, so the deployment would fail.`,
     path,
     found: `${difference.key} ${formatKafkaValue(difference.key, difference.found)} in Kafka`,
     expected: `${formatKafkaValue(difference.key, difference.wanted)}, as the stack file specifies`,
     // The Job does not know where a topic is declared, so its remedies have only the last key of a setting.
-    remedy: remedy.replace(/\bset (?=\w+=)/, () => `set ${path}.`),
-  };
+    remedy: ownRemedy.replace(/\bset (?=\w+=)/, () => `set ${path}.`),
+  });
 }
 
 interface TopicDifference {
+  readonly topic: string;
   readonly key: string;
   readonly found: string | number;
   readonly wanted: string | number;
@@ -113,10 +125,10 @@ export async function compareWithKafka(
     ),
     refusals: [
       ...plan.actions.flatMap((action) =>
-        action.kind === "refuse" ? toRefusal(action.topic, { ...action, key: action.field }, action.reason) : [],
+        action.kind === "refuse" ? toRefusal(planned, { ...action, key: action.field }, action.reason) : [],
       ),
-      ...unapproved.flatMap((loss) => (loss.isRefused ? toRefusal(loss.topic, loss, formatLossRemedy(loss)) : [])),
-    ].map(teamProblemRelocator(planned)),
+      ...unapproved.flatMap((loss) => (loss.isRefused ? toRefusal(planned, loss, formatLossRemedy(loss)) : [])),
+    ],
     warnings: unapproved.filter(({ isRefused }) => !isRefused).map(formatUnapprovedLoss),
   };
 }

@@ -12,7 +12,8 @@ import * as pulumi from "@pulumi/pulumi";
 import { type Settings, settingsToJsonObject } from "../../components/settings.ts";
 import { type ComponentSpec, mapKubernetesObjects, withIgnoredChanges } from "../../components/shared/objects.ts";
 import { getAtPath, parseSettingPath } from "../../components/shared/settings/path.ts";
-import { isSharedByNodes } from "../settings/schemaKeys.ts";
+import { isRestartOnly, isSharedByNodes } from "../settings/schemaKeys.ts";
+import { teamProblemRelocator } from "../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
 import { withDeploymentHistory } from "./history.ts";
 import { defaultPoolSize, findBrokerChanges } from "./pools/brokerChanges.ts";
@@ -79,12 +80,17 @@ export function unfinishedFirstPoolSettings(
  */
 export function formatInterruptedRemedy(begun: AppliedSettingsByPath, next: Settings): string {
   const [values, tree] = [flattenAppliedSettings(next), settingsToJsonObject(next)];
-  // The remedy must not declare a user or a pool that the stack file leaves out.
-  const isDeclared = (keys: readonly string[]): boolean =>
-    getAtPath(tree, keys) !== undefined || keys.some((_, length) => getAtPath(tree, keys.slice(0, length)) === null);
-  const assignments = Object.entries(filterShared(begun, true))
-    .filter(([path, value]) => value !== values[path] && isDeclared(parseSettingPath(path)))
-    .map(([path, value]) => `${path}=${value.replace(/^"([a-z][\w-]*)"$/, "$1")}`);
+  const relocate = teamProblemRelocator(next);
+  const isRequired = (keys: readonly string[]): boolean => {
+    // The remedy must not declare a user or a pool that the stack file leaves out.
+    const isInItem = ["users.items", "kafka.pools"].includes(keys.slice(0, 2).join("."));
+    return !isRestartOnly(keys) && (!isInItem || getAtPath(tree, keys.slice(0, 3)) !== undefined);
+  };
+  // The record has only the shared settings, and controllers can join only in this mode.
+  const implied = begun["controllers.joining"] === "true" ? { "controllers.mode": '"dedicated"' } : {};
+  const assignments = Object.entries({ ...implied, ...filterShared(begun, true) })
+    .filter(([path, value]) => value !== values[path] && isRequired(parseSettingPath(path)))
+    .map(([path, value]) => `${relocate({ path, remedy: "" }).path}=${value.replace(/^"([a-z][\w-]*)"$/, "$1")}`);
   const first = assignments.length === 0 ? "deploy its settings" : `set ${assignments.join(", ")}, and deploy`;
   return `to finish the interrupted deployment, ${first}; if it changed no node, you can override this rule instead`;
 }

@@ -88,7 +88,9 @@ export const avoidFixedFields =
     const { field, stored } = object;
     const wanted = getAtPath(props, field.parent);
     if (getAtPath(wanted, [field.name]) !== undefined) return undefined;
-    if (!containsValue(getAtPath(stored, field.parent), wanted))
+    // A refresh has seen the replacement if the state has the field.
+    const seen = getAtPath(stored, field.parent);
+    if (!containsValue(seen, wanted) || getAtPath(seen, [field.name]) !== undefined)
       return { props: { ...props, spec: field.previewSpec(props["spec"] as Spec) }, opts };
     // Another `spec` would show an update that the deployment does not make. If the object is updated for another
     // reason, the dry run sends the live values of an ignored map.

@@ -120,7 +120,10 @@ function problemsFromUnfinished(
       ...(problem.message === undefined
         ? {}
         : { message: `${problem.message} Some nodes may have the settings of an interrupted deployment.` }),
-      remedy: hasOwnRemedy(problem) ? problem.remedy : formatInterruptedRemedy(settings.at(-1) ?? {}, next),
+      remedy:
+        problem.severity === "warning" || hasOwnRemedy(problem)
+          ? problem.remedy
+          : formatInterruptedRemedy(settings.at(-1) ?? {}, next),
     }));
 }
 

@@ -50,6 +50,11 @@ describe("the preview of an object in which kubectl has replaced a field with it
     assert.ok(pulumi.Output.isInstance(spec["minAvailable"]));
   });
 
+  it("shows the update after a refresh, even if the program's value is zero", () => {
+    const spec = previewed("PodDisruptionBudget", "Update", { minAvailable: 0 }, { maxUnavailable: 2 });
+    assert.ok(pulumi.Output.isInstance(spec["minAvailable"]));
+  });
+
   it("leaves `maxUnavailable` unknown if a refresh restores it", () => {
     const fields = { "f:spec": { "f:minAvailable": {} } };
     const spec = previewed("PodDisruptionBudget", "Update", { maxUnavailable: 1 }, undefined, fields);

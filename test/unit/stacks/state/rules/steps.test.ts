@@ -6,11 +6,15 @@ import { withEdits } from "../../../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../../../components/shared/settings/problem.ts";
 import type { MigrationPhase } from "../../../../../kafka/coordination.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
-import { nextRolloutRecord, unfinishedNodeSettings } from "../../../../../stacks/state/interrupted.ts";
+import {
+  formatInterruptedRemedy,
+  nextRolloutRecord,
+  unfinishedNodeSettings,
+} from "../../../../../stacks/state/interrupted.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../../stacks/state/read.ts";
 import { formatPodSetLines } from "../../../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
-import { uncheckedSettings } from "../../../../support/settings/changes.ts";
+import { loadTeamSettings, uncheckedSettings } from "../../../../support/settings/changes.ts";
 import { readAdvice } from "../../../../support/trials/advice.ts";
 
 const FORMER = { client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } };
@@ -183,6 +187,36 @@ describe("a change after an interrupted deployment", () => {
     );
     assert.deepEqual(ups.followRemedy(app({})), app(next));
     ups.done(app({ generation: 2 }));
+  });
+
+  it("names both settings that finish an interrupted move to dedicated controllers", () => {
+    const combined: SettingsInput = { controllers: { mode: "combined" }, coordination: { quorum: "dynamic" } };
+    const controllers = { mode: "dedicated", joining: true } as const;
+    const ups = new Ups().done(combined).cutShort({ ...combined, controllers });
+    assert.deepEqual(ups.followRemedy(combined).controllers, controllers);
+  });
+
+  it("does not ask for a pool's node selector again, which may have made the interrupted deployment fail", () => {
+    const onNodes = (size: string) => ({
+      kafka: { pools: { large: { firstId: 10, replicas: 1, nodeSelector: { size } } } },
+    });
+    const ups = new Ups()
+      .done({ ...certs(2, "trust"), ...onNodes("large") })
+      .cutShort({ ...certs(2, "sign"), ...onNodes("missing") });
+    const wanted = { ...certs(1, "done"), ...onNodes("large") };
+    assert.doesNotMatch(ups.refused(wanted), /nodeSelector\.size=/);
+    // A warning stops nothing, so it keeps its own remedy.
+    assert.doesNotMatch(ups.refused(wanted), /placement-narrowed[^]*to finish the interrupted/);
+    assert.match(ups.refused(wanted), /set .*certificates\.authority\.rotation=sign/);
+  });
+
+  it("points to the team's file for a setting of a team's user", () => {
+    const load = (credential: string) => loadTeamSettings(`users: { app: { credential: ${credential} } }`);
+    const begun = flattenAppliedSettings(load("{ generation: 2, keepPrevious: true }"));
+    assert.match(
+      formatInterruptedRemedy(begun, load("{}")),
+      /set teams\/shop\.yaml users\.app\.credential\.generation=2, /,
+    );
   });
 
   it("R-PRG-15 may repeat the same settings, even if they add users", () => {
