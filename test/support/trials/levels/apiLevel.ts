@@ -7,6 +7,7 @@ import { ApiClient, ignoreStatus } from "../../clouds/apiClient.ts";
 import { ImitatedCloud } from "../../clouds/imitatedCloud.ts";
 import { type PodJson, podPath } from "../../clouds/infrastructure.ts";
 import { runRepairProgram } from "../../clouds/repair.ts";
+import { readRestartedSets } from "../../clouds/restartJobs.ts";
 import { findCondition, isNode, type LiveObject } from "../observations/snapshot.ts";
 import type { Level } from "./level.ts";
 
@@ -40,12 +41,14 @@ export async function startApiLevel(): Promise<Level> {
     }
   }
 
-  /** The real restart Job gives up on such a pod after ten minutes. */
-  async function assertSchedulable(namespace: string): Promise<void> {
+  /** The real restart Job gives up on such a pod after ten minutes. It looks only at the pods of its own role. */
+  async function assertSchedulable({ metadata: { namespace }, spec }: PodJson): Promise<void> {
+    const sets = readRestartedSets(spec.containers?.[0]?.command) ?? [];
     for (const pod of (await api.list<LiveObject>(`/api/v1/namespaces/${namespace}/pods`)).filter(isNode)) {
       if (findCondition(pod, "PodScheduled")?.reason !== "Unschedulable") continue;
-      // The Job replaces a pod that has an older template.
       const { labels, ownerReferences } = pod.metadata;
+      if (!sets.some(({ name }) => name === ownerReferences?.[0]?.name)) continue;
+      // The Job replaces a pod that has an older template.
       const set = await api.get<LiveObject>(
         `/apis/apps/v1/namespaces/${namespace}/statefulsets/${ownerReferences?.[0]?.name}`,
       );
@@ -61,7 +64,7 @@ export async function startApiLevel(): Promise<Level> {
     if (hasSlowJobs) await sleep(SLOW_JOB_STEP_MS);
     const live = await api.get<PodJson>(podPath(pod)).catch(ignoreStatus(404));
     if (live === undefined || live.metadata.deletionTimestamp !== undefined) throw new Error("The pod was deleted.");
-    if (startedJobs.has(pod.metadata.uid)) await assertSchedulable(pod.metadata.namespace);
+    if (startedJobs.has(pod.metadata.uid)) await assertSchedulable(pod);
     startedJobs.add(pod.metadata.uid);
     if (pod.spec.containers?.[0]?.command?.[2] === "reconcile") await reconcile(pod);
   };
