@@ -66,7 +66,8 @@ export class ApiClient {
     this.#server = server;
     this.#ca = ca;
     this.#token = token;
-    this.#agent = new Agent({ ca, keepAlive: true });
+    // The API server closes a connection after 90 idle seconds, and a request that is sent at that moment fails.
+    this.#agent = new Agent({ ca, keepAlive: true, timeout: 30_000 });
   }
 
   /** Returns a client for a kubeconfig whose user has a token. The caller must close it. */
