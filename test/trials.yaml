@@ -5,8 +5,13 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
-  - {level: api, seed: 44451983, steps: 25, commit: 9d7a345b}
-  - {level: api, seed: 44451984, steps: 25, commit: 9d7a345b}
-  - {level: api, seed: 41939186, steps: 25, commit: 5f7c8260}
-  - {level: api, seed: 41939187, steps: 25, commit: 5f7c8260}
-  - {level: api, seed: 41939188, steps: 25, failed: true, commit: 5f7c8260}
+  - {level: api, seed: 64975791, steps: 25, commit: ad8d15ec}
+  - {level: api, seed: 64975792, steps: 25, commit: ad8d15ec}
+  - {level: api, seed: 64975793, steps: 25, commit: ad8d15ec}
+  - {level: api, seed: 64975794, steps: 25, commit: ad8d15ec}
+  - {level: api, seed: 64975795, steps: 25, commit: ad8d15ec}
+  - {level: api, seed: 64975796, steps: 25, commit: ad8d15ec}
+  - {level: pods, seed: 1603835, steps: 25, commit: c462e839}
+  - {level: pods, seed: 1603836, steps: 25, commit: c462e839}
+  - {level: pods, seed: 1603837, steps: 25, commit: c462e839}
+  - {level: pods, seed: 1603838, steps: 25, commit: c462e839}
