@@ -11,7 +11,9 @@ sequences:
   - {level: api, seed: 64975794, steps: 25, commit: ad8d15ec}
   - {level: api, seed: 64975795, steps: 25, commit: ad8d15ec}
   - {level: api, seed: 64975796, steps: 25, commit: ad8d15ec}
+  - {level: api, seed: 64975797, steps: 25, commit: ad8d15ec}
   - {level: pods, seed: 1603835, steps: 25, commit: c462e839}
   - {level: pods, seed: 1603836, steps: 25, commit: c462e839}
   - {level: pods, seed: 1603837, steps: 25, commit: c462e839}
   - {level: pods, seed: 1603838, steps: 25, commit: c462e839}
+  - {level: pods, seed: 17891071, steps: 25, commit: cc23c217}
