@@ -5,6 +5,9 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
+  - {level: api, seed: 43366152, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366153, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366154, steps: 25, commit: a86c68cf}
   - {level: api, seed: 64975791, steps: 25, commit: ad8d15ec}
   - {level: api, seed: 64975792, steps: 25, commit: ad8d15ec}
   - {level: api, seed: 64975793, steps: 25, commit: ad8d15ec}
@@ -17,3 +20,4 @@ sequences:
   - {level: pods, seed: 1603837, steps: 25, commit: c462e839}
   - {level: pods, seed: 1603838, steps: 25, commit: c462e839}
   - {level: pods, seed: 17891071, steps: 25, commit: cc23c217}
+  - {level: pods, seed: 62553417, steps: 25, commit: a86c68cf}
