@@ -8,6 +8,15 @@ sequences:
   - {level: api, seed: 43366152, steps: 25, commit: a86c68cf}
   - {level: api, seed: 43366153, steps: 25, commit: a86c68cf}
   - {level: api, seed: 43366154, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366155, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366156, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366157, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366158, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 43366159, steps: 25, commit: a86c68cf}
+  - {level: api, seed: 52509646, steps: 25, commit: d6245de2}
+  - {level: api, seed: 52509647, steps: 25, commit: d6245de2}
+  - {level: api, seed: 52509648, steps: 25, commit: d6245de2}
+  - {level: api, seed: 52509649, steps: 25, commit: d6245de2}
   - {level: api, seed: 64975791, steps: 25, commit: ad8d15ec}
   - {level: api, seed: 64975792, steps: 25, commit: ad8d15ec}
   - {level: api, seed: 64975793, steps: 25, commit: ad8d15ec}

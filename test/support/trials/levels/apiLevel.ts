@@ -32,7 +32,8 @@ export async function startApiLevel(): Promise<Level> {
       for (const [key, text] of Object.entries(data)) {
         if (text.startsWith('{"loss"') && !isUsed) approvedLosses.push((JSON.parse(text) as { loss: string }).loss);
         if (!/^(?:absent$|locked$|login |allow )/m.test(text)) continue;
-        const granted = /^locked$/m.test(text)
+        // The file of a locked or removed user still lists its ACLs, but the user cannot use them.
+        const granted = /^(?:absent|locked)$/m.test(text)
           ? []
           : text.split("\n").filter((line) => /^(?:login|account|allow) /.test(line));
         access.set(key, new Set(granted));
