@@ -36,6 +36,7 @@ import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { type FixedObject, listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
+import { readOversizedOrphans } from "./state/livePods/orphans.ts";
 import { readRolledOutTemplates } from "./state/livePods/sets.ts";
 import { findOutdatedPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
@@ -208,7 +209,7 @@ async function runChecks(
   const stored = readStoredObjects(state, location);
   // `findManualChanges` reports a failure.
   const live = await listing.catch(() => []);
-  const rolledOut = readRolledOutTemplates(live, stored);
+  const rolledOut = { ...readRolledOutTemplates(live, stored), ...readOversizedOrphans(previous, settings, live) };
   const waitingSets = waiting?.change.nodeSets;
   const manualChanges = await findManualChanges(running, settings, () => listing, { stored, rolledOut, waitingSets });
 

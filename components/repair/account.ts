@@ -1,4 +1,4 @@
-/** Builds the repair's account. Apart from Events and the hosts of Routes, it has permissions only for objects with given names. */
+/** Builds the repair's account. Apart from Events, pods and the hosts of Routes, its permissions are for objects with given names. */
 import type { types } from "@pulumi/kubernetes";
 import { groupBy } from "../../kafka/values/lists.ts";
 import type { PlatformContext } from "../context.ts";
@@ -60,6 +60,8 @@ export function repairAccountObjects(
       ...coreRule("secrets", listSecrets, ["get"]),
       ...coreRule("configmaps", [PAUSE_CONFIG_MAP_NAME], ["get"]),
       ...coreRule("configmaps", [REPAIR_NAME], ["get", "create", "patch"]),
+      // The pods that somebody has added to a StatefulSet can have any ordinal, so their names are not known.
+      { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
       ...rulesFor(byNamespace.get(home) ?? []),
     ]),
     ...[...byNamespace]

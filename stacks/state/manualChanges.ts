@@ -93,7 +93,7 @@ export async function findManualChanges(
     return { ...NO_MANUAL_CHANGES, ...storedScaling, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
   const stopped = listStoppedNodeSets(previous, settings, live);
-  const extra = setsWithExtraNodes(previous, settings, live);
+  const extra = setsWithExtraNodes(previous, settings, live, rolledOut);
   const scaling = planDeploymentScaling(previous, settings, live, stored);
   const nodeSets = planPodChangesIfKnown(previous, settings, rolledOut) ?? [];
   // A StatefulSet may have the template of an interrupted deployment although none of its pods has.
@@ -156,6 +156,7 @@ function setsWithExtraNodes(
   previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],
+  rolledOut: RolledOutTemplates = {},
 ): Set<string> {
   const extra = new Set<string>();
   const pools = listBrokerSets(settings);
@@ -164,7 +165,7 @@ function setsWithExtraNodes(
     const pool = pools.find(({ statefulSet }) => statefulSet === name)?.name;
     const section = role !== "brokers" ? [role] : pool === undefined ? ["kafka"] : ["kafka", "pools", pool];
     const applied = Number(readAppliedValue(previous.applied, formatSettingPath([...section, "replicas"])));
-    const running = Number(getAtPath(set, ["spec", "replicas"]));
+    const running = Number(getAtPath(set, ["spec", "replicas"]) ?? rolledOut[name]?.manualSize);
     if (running > Math.max(replicas, applied || 0)) extra.add(name);
   }
   return extra;

@@ -48,6 +48,13 @@ const coreAddress = ({ namespace }: ApiServerClient, kind: "ConfigMap" | "Secret
 export const readObject = async (api: ApiServerClient, address: ObjectAddress): Promise<DataObject | undefined> =>
   bodyOrUndefined(await api.send<DataObject>("GET", address), describeObject(address));
 
+/** Returns the names of the pods that are not being deleted. */
+export async function listRunningPods(api: ApiServerClient, namespace: string): Promise<string[]> {
+  const ref = { api: "api/v1", plural: "pods", namespace, metadataOnly: true };
+  const { items } = responseBodyOrThrow(await api.send<{ items: readonly LiveObject[] }>("GET", ref), "the pods");
+  return items.flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : metadata.name));
+}
+
 /** Applies a manifest as Pulumi does. If it has a `resourceVersion`, the API server rejects it after any other write. */
 export async function applyObject(
   api: ApiServerClient,

@@ -1,10 +1,11 @@
 /** Finds out what one listed object needs. It only reads, and sends dry runs. */
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
+import { ordinalOfPod, statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import { FIELD_MANAGER_ANNOTATION, FIELD_MANAGER_PREFIX, findPulumiManager } from "../../shared/api/fieldManager.ts";
 import type { ApiServerClient } from "../../shared/runtime/apiServer.ts";
 import { getAtPath } from "../../shared/settings/path.ts";
-import { applyObject, readObject, replacePorts } from "./cluster.ts";
+import { applyObject, listRunningPods, readObject, replacePorts } from "./cluster.ts";
 import { isUntouched, type LiveObject, withEncodedData, withRunningClaimTemplates } from "./compare.ts";
 import { buildRepairManifest, type ChangedField, findChangedFields } from "./edits.ts";
 import { describeObject, type ListedObject, type Manifest } from "./objectList.ts";
@@ -60,6 +61,12 @@ async function inspectMissing(
       type: "problem",
       message: `${object} is missing, and so are its claims ${summarizeList(lost)}. It was not created again, because its pods would start without their data. Restore the claims, or see docs/runbooks/volumes.md.`,
     };
+  const extra = listed.kind === "StatefulSet" ? await findExtraPods(api, listed, manifest) : [];
+  if (extra.length > 0)
+    return {
+      type: "problem",
+      message: `${object} is missing. It was not created again, because it would stop ${summarizeList(extra)}, which the last deployment did not create. Run \`up --refresh\`, which removes such pods safely. To keep them, first increase the number of replicas in the stack file.`,
+    };
   const write = () => applyObject(api, listed, manifest, { fieldManager: fieldManagerOf(manifest) });
   const isBalanced = getAtPath(manifest, ["spec", "type"]) === "LoadBalancer";
   return { type: "repair", repair: { object, action: "created", ...(isBalanced && { hasNewAddress: true }) }, write };
@@ -69,6 +76,13 @@ async function findLostClaims(api: ApiServerClient, { namespace, claims = [] }: 
   const kind = { api: "api/v1", plural: "persistentvolumeclaims", kind: "PersistentVolumeClaim", namespace };
   const found = await Promise.all(claims.map((name) => readObject(api, { ...kind, name })));
   return claims.filter((_, index) => found[index] === undefined || found[index].metadata.deletionTimestamp);
+}
+
+/** A StatefulSet that was scaled up by hand, and then deleted without its pods, leaves more pods than its manifest has. */
+async function findExtraPods(api: ApiServerClient, listed: ListedObject, manifest: Manifest): Promise<string[]> {
+  const replicas = Number(getAtPath(manifest, ["spec", "replicas"]));
+  const pods = await listRunningPods(api, listed.namespace);
+  return pods.filter((pod) => statefulSetOfPod(pod) === listed.name && ordinalOfPod(pod) >= replicas);
 }
 
 const atVersionOf = ({ metadata: { resourceVersion } }: LiveObject, manifest: Manifest): object => ({

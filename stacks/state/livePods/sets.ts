@@ -42,6 +42,9 @@ function listPods(objects: readonly LiveKubernetesObject[]): V1Pod[] {
   return pods as V1Pod[];
 }
 
+export const listPodsOfSet = (objects: readonly LiveKubernetesObject[], set: string): V1Pod[] =>
+  listPods(objects).filter(({ metadata }) => statefulSetOfPod(metadata?.name ?? "") === set);
+
 export function isScaledByHand({ metadata }: Pick<LiveKubernetesObject, "metadata">): boolean {
   const entries = (metadata?.managedFields ?? []).filter(isProvider);
   return entries.length > 0 && !entries.some(({ fieldsV1 }) => getField(getField(fieldsV1, "f:spec"), "f:replicas"));
@@ -53,7 +56,7 @@ export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): 
   );
   return sets.map(({ spec, status, ...set }) => {
     const [name, generation] = [set.metadata?.name ?? "", set.metadata?.generation];
-    const pods = listPods(objects).filter(({ metadata }) => statefulSetOfPod(metadata?.name ?? "") === name);
+    const pods = listPodsOfSet(objects, name);
     const isObserved = status !== undefined && status.observedGeneration === generation;
     return { name, spec, status, pods, isObserved, manualSize: isScaledByHand(set) ? spec?.replicas : undefined };
   });

@@ -39,3 +39,27 @@ describe("the repair's verdict on a scaled workload", () => {
       assert.equal(await isRepaired(manager), true, manager);
   });
 });
+
+describe("the repair's verdict on a deleted StatefulSet", () => {
+  function inspectWithPods(...pods: object[]) {
+    const metadata = { name: "kafka", namespace: "kafka" };
+    const manifest = { apiVersion: "apps/v1", kind: "StatefulSet", metadata, spec: { replicas: 3 } };
+    const listed = { plural: "statefulsets", kind: "StatefulSet", ...metadata, ifMissing: "create", manifest };
+    const items = pods.map((pod) => ({ metadata: pod }));
+    const send = (_method: string, { plural }: { plural: string }) =>
+      Promise.resolve(plural === "pods" ? { code: 200, body: { items } } : { code: 404, body: {} });
+    return inspectObject({ send } as unknown as ApiServerClient, listed as unknown as ListedObject, () => false);
+  }
+
+  it("is a problem if the new StatefulSet would stop a pod, even after a gap in the ordinals", async () => {
+    const [finding] = await inspectWithPods({ name: "kafka-2" }, { name: "kafka-4" });
+    assert.ok(finding?.type === "problem");
+    assert.match(finding.message, /would stop kafka-4,/);
+  });
+
+  it("is a repair if the only further pods are stopping or belong to another StatefulSet", async () => {
+    const stopping = { name: "kafka-3", deletionTimestamp: "2027-01-01T00:00:00Z" };
+    const [finding] = await inspectWithPods({ name: "kafka-2" }, stopping, { name: "kafka-controller-4" });
+    assert.equal(finding?.type, "repair");
+  });
+});

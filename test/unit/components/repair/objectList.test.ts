@@ -83,7 +83,7 @@ describe("the repair's list of objects", function () {
     assert.ok(JSON.stringify(readList()).includes(noise("a")));
   });
 
-  it("comes with a Role that names every object, and writes neither claims, Jobs nor permissions", async () => {
+  it("comes with a Role that names every object that it writes, and writes neither claims, Jobs nor permissions", async () => {
     const { objects } = await deploy(withRepair(true));
     const roles = objects.filter(
       (object) =>
@@ -94,7 +94,10 @@ describe("the repair's list of objects", function () {
     );
     assert.ok(roles.length > 1);
     for (const { resources, verbs, resourceNames = [] } of rules) {
-      assert.equal(resourceNames.length === 0, resources.join() === "events");
+      assert.equal(
+        resourceNames.length === 0,
+        ["create events", "list pods"].includes([...verbs, ...resources].join(" ")),
+      );
       if (/claims|jobs$|roles|bindings/.test(resources.join()) && resources.join() !== "cronjobs")
         assert.deepEqual(verbs, ["get"]);
     }

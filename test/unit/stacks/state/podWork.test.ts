@@ -5,9 +5,10 @@ import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.ts";
+import { readOversizedOrphans } from "../../../../stacks/state/livePods/orphans.ts";
 import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
-import type { LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
+import { findManualChanges, type LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
 import { listStoppedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
@@ -76,6 +77,32 @@ describe("a StatefulSet that was deleted by hand", () => {
     assert.equal(isNoticed([service, ...all]), false);
     assert.equal(isNoticed([service, ...all.filter(({ kind }) => kind === "Pod")]), false);
     assert.equal(isNoticed([]), false);
+  });
+});
+
+describe("a StatefulSet that was scaled up by hand, and then deleted without its pods", () => {
+  const orphans = (count: number) => brokers(OLD, Array<SettingsInput>(count).fill(OLD)).slice(1);
+  async function plan(live: LiveKubernetesObject[], next = OLD) {
+    const [previous, wanted] = [deployed(OLD), settings(next)];
+    const rolledOut = readOversizedOrphans(previous, wanted, live);
+    const lines = formatRestartPlan(planPodChangesIfKnown(previous, wanted, rolledOut) ?? []);
+    const { hasExtraNodes } = await findManualChanges(previous, wanted, () => Promise.resolve(live), { rolledOut });
+    return { lines: lines.filter((line) => line.startsWith("brokers: ")), hasExtraNodes };
+  }
+
+  it("has its additional brokers drained and listed, even if one of them is gone", async () => {
+    assert.deepEqual(await plan(orphans(5).toSpliced(3, 1)), {
+      lines: ["brokers: kafka-3 to kafka-4 are removed, but their volumes stay"],
+      hasExtraNodes: true,
+    });
+  });
+
+  it("keeps the brokers that the stack file now has", async () => {
+    assert.equal((await plan(orphans(4), heap("700m", 4))).hasExtraNodes, false);
+  });
+
+  it("needs no Job if only the deployed brokers are left", async () => {
+    assert.deepEqual(await plan(orphans(3)), { lines: [], hasExtraNodes: false });
   });
 });
 
