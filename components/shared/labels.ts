@@ -26,6 +26,12 @@ export const POLICY_PROBE_LABEL = "kafka-platform/policy-probe";
 
 export type Labels = Readonly<Record<string, string>>;
 
+/** Returns the `labelSelector` of a request for the objects that have all of these labels. */
+export const formatLabelSelector = (labels: Labels): string =>
+  Object.entries(labels)
+    .map((label) => label.join("="))
+    .join();
+
 const PART_OF_LABEL = { "app.kubernetes.io/part-of": "kafka-platform" } as const;
 
 /**

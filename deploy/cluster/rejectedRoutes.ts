@@ -6,7 +6,7 @@ import { listOpenShiftRouteHosts, usesGateway, usesOpenShiftRoutes } from "../..
 import { ROUTE_API } from "../../components/externalAccess/openshiftRoutes.ts";
 import { GATEWAY_API } from "../../components/externalAccess/routes.ts";
 import type { Settings } from "../../components/settings.ts";
-import { platformPodSelector } from "../../components/shared/labels.ts";
+import { formatLabelSelector, platformPodSelector } from "../../components/shared/labels.ts";
 import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
@@ -86,9 +86,7 @@ export async function checkRoutes(
 ): Promise<RouteReport> {
   if (!hasRoutes(settings)) return EMPTY_REPORT;
   const namespace = settings.namespace.name;
-  const labelSelector = Object.entries(platformPodSelector({}))
-    .map((label) => label.join("="))
-    .join();
+  const labelSelector = formatLabelSelector(platformPodSelector({}));
   const list = async <Route>(api: { group: string; version: string }, plural: string): Promise<Route[]> => {
     const request = custom.listNamespacedCustomObject({ ...api, plural, namespace, labelSelector });
     return ((await request.catch(ignoreStatus(404))) as { items: Route[] } | undefined)?.items ?? [];

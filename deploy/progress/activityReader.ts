@@ -1,7 +1,7 @@
 /** Asks the API server what the Job or workload of a running step is doing. */
 
 import type { V1Pod } from "@kubernetes/client-node";
-import { platformPodSelector } from "../../components/shared/labels.ts";
+import { formatLabelSelector, platformPodSelector } from "../../components/shared/labels.ts";
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { findAgentContainer } from "../cluster/logs/agentContainer.ts";
@@ -16,10 +16,10 @@ export async function readWorkloadActivity(
   { kind, namespace, name, restarting }: WatchedWorkload,
   clean: (text: string) => string,
 ): Promise<Activity> {
-  const query = (labels: Readonly<Record<string, string>>) => {
-    const selector = Object.entries(platformPodSelector(labels)).map((label) => label.join("="));
-    return { namespace, labelSelector: selector.join(",") };
-  };
+  const query = (labels: Readonly<Record<string, string>>) => ({
+    namespace,
+    labelSelector: formatLabelSelector(platformPodSelector(labels)),
+  });
   const listPods = async (labels: Readonly<Record<string, string>>): Promise<V1Pod[]> =>
     (await core.listNamespacedPod(query(labels))).items;
   if (kind === "Deployment") return describeDeploymentRollout(await apps.readNamespacedDeployment({ namespace, name }));

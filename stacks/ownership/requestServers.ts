@@ -4,7 +4,7 @@
  */
 import type { CoreV1Api, V1ConfigMap } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
-import { platformPodSelector } from "../../components/shared/labels.ts";
+import { formatLabelSelector, platformPodSelector } from "../../components/shared/labels.ts";
 import { formatSettingPath } from "../../components/shared/settings/path.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import {
@@ -24,8 +24,7 @@ export interface RequestServer {
 
 /** Reads each server's configuration, which is in a ConfigMap with the server's name. */
 export async function readRequestServers(core: CoreV1Api, namespace: string): Promise<RequestServer[]> {
-  const labels = Object.entries(platformPodSelector({ app: REQUEST_SERVER_APP }));
-  const labelSelector = labels.map((label) => label.join("=")).join(",");
+  const labelSelector = formatLabelSelector(platformPodSelector({ app: REQUEST_SERVER_APP }));
   const { items } = await core.listNamespacedConfigMap({ namespace, labelSelector });
   return items.map(toRequestServer);
 }

@@ -1,6 +1,8 @@
 /** Asks the Kubernetes cluster for the facts on which a new stack's automatic settings depend. */
+
 import { ZONE_LABEL } from "../../components/brokers/start/zone.ts";
 import type { Settings } from "../../components/settings.ts";
+import { formatLabelSelector } from "../../components/shared/labels.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 
 export interface ClusterTraits {
@@ -18,9 +20,7 @@ export type ClusterTraitsLookup = (settings: Settings) => Promise<ClusterTraits>
 
 export const findTraitsOfCluster: ClusterTraitsLookup = async ({ kubernetes, rackAwareness, scheduling }) => {
   const { core, custom, ignoreStatus } = await loadKubernetesClient(kubernetes);
-  const labelSelector = Object.entries(scheduling.nodeSelector)
-    .map(([label, value]) => `${label}=${value}`)
-    .join();
+  const labelSelector = formatLabelSelector(scheduling.nodeSelector);
   const [securityApi, nodes] = await Promise.all([
     // OpenShift's own API server provides this group, and 503 means that the group exists but is unavailable.
     custom.getAPIResources({ group: "security.openshift.io", version: "v1" }).then(

@@ -6,7 +6,7 @@
 
 import type { KubernetesObject } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
-import { platformPodSelector } from "../../components/shared/labels.ts";
+import { formatLabelSelector, platformPodSelector } from "../../components/shared/labels.ts";
 import { filterByKind } from "../../components/shared/objects.ts";
 import { formatSettingPath } from "../../components/shared/settings/path.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
@@ -205,7 +205,7 @@ const platformNamespaces = (data: Readonly<Record<string, string>> = {}): string
 
 export const findOwnersInCluster: OwnerLookup = async (settings, objects) => {
   const { apps, batch, core, networking, policy, rbac, ignoreStatus } = await loadKubernetesClient(settings.kubernetes);
-  const labelSelector = PLATFORM_LABELS.map((label) => label.join("=")).join();
+  const labelSelector = formatLabelSelector(platformPodSelector({}));
   const isEmpty = async (namespace: string): Promise<boolean> => {
     const query = { namespace, limit: 1 };
     const lists = await Promise.all([

@@ -3,7 +3,7 @@ import type { KubernetesObject } from "@kubernetes/client-node";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../../components/settings.ts";
 import { deferred, plainNamespaceName } from "../../../components/shared/deferred.ts";
-import { platformPodSelector } from "../../../components/shared/labels.ts";
+import { formatLabelSelector, platformPodSelector } from "../../../components/shared/labels.ts";
 import { listKubernetesObjects } from "../../../components/shared/objects.ts";
 import type { KubernetesClient } from "../../apiServer/client.ts";
 import { getField, isNested } from "../../apiServer/fieldValues.ts";
@@ -107,9 +107,7 @@ const REQUIRED_KINDS: readonly string[] = [
 ];
 const PARALLEL_REQUESTS = 32;
 
-const LABEL_SELECTOR = Object.entries(platformPodSelector({}))
-  .map((label) => label.join("="))
-  .join();
+const LABEL_SELECTOR = formatLabelSelector(platformPodSelector({}));
 
 type Selector = { readonly labelSelector?: string; readonly fieldSelector?: string };
 /** The objects of one kind in one namespace, which a single request can list. */
