@@ -170,6 +170,14 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
     .filter(({ path, isReverted }) => path !== "allowUnsafe" && !isReverted);
   const others = changes.filter(({ path }) => !path.startsWith("kafka.storage.")).map(formatChangedSetting);
   refuse(others.map((line) => `the stack file also changes ${line}; deploy that change separately with \`up\``));
+  // The deployment would drain and remove such pods while the StatefulSet is missing.
+  const scaledUp = platformPlans.flatMap(({ restarts }) => restarts.nodeSets).filter(({ scaledUpTo }) => scaledUpTo);
+  refuse(
+    scaledUp.map(
+      ({ name, scaledUpTo, replicas: [deployed] }) =>
+        `StatefulSet ${name} was scaled up by hand: found ${scaledUpTo} pods, expected ${deployed}; first deploy with \`up\` and the deployed kafka.storage`,
+    ),
+  );
   // An interrupted deployment may have raised a retention, for example, which this deployment would lower again.
   const { lostData, revokedAccess } = toRemovalLines(...platformPlans);
   refuse(

@@ -14,6 +14,9 @@ export type ChangedSincePreview = "state" | "settings" | "cluster";
 /** Lists the effects that depend on the running cluster. A deployment may have fewer of them than its plan, but no others. */
 const listLiveEffects = ({ restarts, manualChanges, revocations, volumes }: PlatformPlan): string[] => [
   ...restarts.nodeSets.flatMap(({ name, restart }) => (restart ? `a restart of StatefulSet ${name}` : [])),
+  ...restarts.nodeSets.flatMap(({ name, scaledUpTo }) =>
+    scaledUpTo === undefined ? [] : `a manual scale-up of StatefulSet ${name} to ${scaledUpTo} pods`,
+  ),
   ...manualChanges.map(({ title, path }) => `a manual change to ${path} of ${title}`),
   ...revocations.map(({ line }) => line),
   ...volumes,

@@ -1,6 +1,7 @@
 /** The requests that the repair sends to the API server. */
 import { gunzipSync } from "node:zlib";
 import { HOUR_MS } from "../../../kafka/values/units.ts";
+import { formatLabelSelector, type Labels } from "../../shared/labels.ts";
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
 import {
   DEPLOYMENT_MARKER_NAME,
@@ -48,9 +49,10 @@ const coreAddress = ({ namespace }: ApiServerClient, kind: "ConfigMap" | "Secret
 export const readObject = async (api: ApiServerClient, address: ObjectAddress): Promise<DataObject | undefined> =>
   bodyOrUndefined(await api.send<DataObject>("GET", address), describeObject(address));
 
-/** Returns the names of the pods that are not being deleted. */
-export async function listRunningPods(api: ApiServerClient, namespace: string): Promise<string[]> {
-  const ref = { api: "api/v1", plural: "pods", namespace, metadataOnly: true };
+/** Returns the names of the pods that have these labels, and that are not being deleted. */
+export async function listRunningPods(api: ApiServerClient, namespace: string, labels: Labels): Promise<string[]> {
+  const labelSelector = formatLabelSelector(labels);
+  const ref = { api: "api/v1", plural: "pods", namespace, query: { labelSelector }, metadataOnly: true };
   const { items } = responseBodyOrThrow(await api.send<{ items: readonly LiveObject[] }>("GET", ref), "the pods");
   return items.flatMap(({ metadata }) => (metadata.deletionTimestamp ? [] : metadata.name));
 }

@@ -3,6 +3,7 @@ import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { ordinalOfPod, statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import { FIELD_MANAGER_ANNOTATION, FIELD_MANAGER_PREFIX, findPulumiManager } from "../../shared/api/fieldManager.ts";
+import type { Labels } from "../../shared/labels.ts";
 import type { ApiServerClient } from "../../shared/runtime/apiServer.ts";
 import { getAtPath } from "../../shared/settings/path.ts";
 import { applyObject, listRunningPods, readObject, replacePorts } from "./cluster.ts";
@@ -65,7 +66,7 @@ async function inspectMissing(
   if (extra.length > 0)
     return {
       type: "problem",
-      message: `${object} is missing. It was not created again, because it would stop ${summarizeList(extra)}, which the last deployment did not create. Run \`up --refresh\`, which removes such pods safely. To keep them, first increase the number of replicas in the stack file.`,
+      message: `${object} is missing. It was not created again, because the new StatefulSet would stop ${summarizeList(extra)}, which the last deployment did not create. To keep such pods, increase the number of replicas in the stack file. Then run \`up --refresh\`, which safely removes the pods that the stack file does not specify.`,
     };
   const write = () => applyObject(api, listed, manifest, { fieldManager: fieldManagerOf(manifest) });
   const isBalanced = getAtPath(manifest, ["spec", "type"]) === "LoadBalancer";
@@ -81,7 +82,8 @@ async function findLostClaims(api: ApiServerClient, { namespace, claims = [] }: 
 /** A StatefulSet that was scaled up by hand, and then deleted without its pods, leaves more pods than its manifest has. */
 async function findExtraPods(api: ApiServerClient, listed: ListedObject, manifest: Manifest): Promise<string[]> {
   const replicas = Number(getAtPath(manifest, ["spec", "replicas"]));
-  const pods = await listRunningPods(api, listed.namespace);
+  const labels = getAtPath(manifest, ["spec", "selector", "matchLabels"]) as Labels;
+  const pods = await listRunningPods(api, listed.namespace, labels);
   return pods.filter((pod) => statefulSetOfPod(pod) === listed.name && ordinalOfPod(pod) >= replicas);
 }
 

@@ -9133,6 +9133,12 @@ resources:
             - patch
         - apiGroups:
             - ""
+          resources:
+            - pods
+          verbs:
+            - list
+        - apiGroups:
+            - ""
           resourceNames:
             - kafka-deployment
             - kafka-trust-1

@@ -6237,6 +6237,12 @@ resources:
             - patch
         - apiGroups:
             - ""
+          resources:
+            - pods
+          verbs:
+            - list
+        - apiGroups:
+            - ""
           resourceNames:
             - kafka-deployment
             - kafka-trust-1

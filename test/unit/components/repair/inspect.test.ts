@@ -42,12 +42,15 @@ describe("the repair's verdict on a scaled workload", () => {
 
 describe("the repair's verdict on a deleted StatefulSet", () => {
   function inspectWithPods(...pods: object[]) {
+    const spec = { replicas: 3, selector: { matchLabels: { app: "kafka", pool: "a" } } };
     const metadata = { name: "kafka", namespace: "kafka" };
-    const manifest = { apiVersion: "apps/v1", kind: "StatefulSet", metadata, spec: { replicas: 3 } };
+    const manifest = { apiVersion: "apps/v1", kind: "StatefulSet", metadata, spec };
     const listed = { plural: "statefulsets", kind: "StatefulSet", ...metadata, ifMissing: "create", manifest };
     const items = pods.map((pod) => ({ metadata: pod }));
-    const send = (_method: string, { plural }: { plural: string }) =>
-      Promise.resolve(plural === "pods" ? { code: 200, body: { items } } : { code: 404, body: {} });
+    const send = (_method: string, { query }: { query?: { labelSelector: string } }) =>
+      Promise.resolve(
+        query?.labelSelector === "app=kafka,pool=a" ? { code: 200, body: { items } } : { code: 404, body: {} },
+      );
     return inspectObject({ send } as unknown as ApiServerClient, listed as unknown as ListedObject, () => false);
   }
 

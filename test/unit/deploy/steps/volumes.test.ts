@@ -56,6 +56,12 @@ describe("the question before the volumes are replaced", () => {
     await assert.rejects(announce(plan), /would also cause "orders: retention\.ms 7d → 1d/);
   });
 
+  it("is not asked if the deployment would remove a broker that was added by hand", async () => {
+    const plan = planOfChange({}, {});
+    const nodeSets = plan.restarts.nodeSets.map((set) => (set.name === "kafka" ? { ...set, scaledUpTo: 4 } : set));
+    await assert.rejects(announce({ ...plan, restarts: { ...plan.restarts, nodeSets } }), /found 4 pods, expected 3/);
+  });
+
   it("does not apply to a plan that has changed meanwhile, so the pods are not orphaned", async () => {
     const events: string[] = [];
     let state = "first";

@@ -57,6 +57,12 @@ describe("the changes since a preview", () => {
   });
   const LIVE_EFFECTS: Readonly<Record<string, Partial<PlatformPlan>>> = {
     "a restart of StatefulSet kafka": { restarts: planOfChange({}, { kafka: { heap: "900m" } }).restarts },
+    "a manual scale-up of StatefulSet kafka to 4 pods": {
+      restarts: {
+        ...confirmed.restarts,
+        nodeSets: confirmed.restarts.nodeSets.map((set) => (set.name === "kafka" ? { ...set, scaledUpTo: 4 } : set)),
+      },
+    },
     "a manual change to spec.replicas of Deployment ui": { manualChanges: [SCALED] },
     "billing: removed, with its password, ACLs and quotas": {
       revocations: planOfChange(billing("present"), billing("absent")).revocations,
