@@ -11,6 +11,7 @@ import { dirname, extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type BuildResult, bundleCacheDir, cachedBuild } from "./bundleCache.ts";
 import { componentsWithJobs } from "./components.ts";
+import { adaptKafkaLibrary, KAFKA_LIBRARY_ALIASES } from "./kafkaLibrary.ts";
 import { packSelfExtracting } from "./pack.ts";
 
 /** A program bundled into a single file. */
@@ -37,6 +38,7 @@ const THIS_FILE = fileURLToPath(import.meta.url);
 /** A release archive ships the finished bundles in this file, and contains neither their sources nor the bundler. */
 export const PREBUILT_PROGRAMS_FILE = "programs.json";
 const PACKER_FILE = join(dirname(THIS_FILE), `pack${extname(THIS_FILE)}`);
+const ADAPTER_FILE = join(dirname(THIS_FILE), `kafkaLibrary${extname(THIS_FILE)}`);
 const COMPONENTS_DIR = join(dirname(THIS_FILE), "..", "components");
 const REPORTER_JAR = new URL("../components/monitoring/reporter/reporter.jar", import.meta.url);
 const CACHE_DIR = bundleCacheDir(join(dirname(THIS_FILE), ".."));
@@ -92,7 +94,6 @@ export const bundleSidecar = async (): Promise<ProgramBundle> => (await bundle(S
 
 async function bundle(entry: string): Promise<BuildResult<ProgramBundle>> {
   const folder = dirname(THIS_FILE);
-  const unused = join(folder, "unused.ts");
   const { build } = await import("esbuild");
   const built = await build({
     absWorkingDir: folder,
@@ -106,14 +107,9 @@ async function bundle(entry: string): Promise<BuildResult<ProgramBundle>> {
     legalComments: "none",
     logLevel: "silent",
     metafile: true,
-    alias: { "@platformatic/wasm-utils": "@platformatic/wasm-utils/bundled" },
+    alias: KAFKA_LIBRARY_ALIASES,
     plugins: [
-      {
-        name: "without the library's client of schema registries",
-        setup: (build) => {
-          build.onResolve({ filter: /\/confluent-schema-registry\.js$/ }, () => ({ path: unused }));
-        },
-      },
+      adaptKafkaLibrary,
       {
         name: "with the list of components, whose folders a pod does not have",
         setup: (build) => {
@@ -133,7 +129,7 @@ async function bundle(entry: string): Promise<BuildResult<ProgramBundle>> {
   const inputs = Object.keys(built.metafile.inputs).map((input) => join(folder, input));
   const made = { code, digest: createHash("sha256").update(code).digest("hex") };
   const bundler = createRequire(import.meta.url).resolve("esbuild/package.json");
-  return { inputs: [THIS_FILE, bundler, ...inputs], made };
+  return { inputs: [THIS_FILE, ADAPTER_FILE, bundler, ...inputs], made };
 }
 
 function assertFitsConfigMap(entry: string, code: string): string {

@@ -1,7 +1,6 @@
 /** Turns the table of released names into one module for each released path. */
 import { globSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { groupBy } from "../kafka/values/lists.ts";
 import type { ReleasedExportEntry } from "./table.ts";
 
 /** The folder that `exports` in package.json maps `./components/*` to. */
@@ -31,7 +30,7 @@ function renderModule(path: string, rows: readonly ReleasedExportEntry[]): strin
 
 /** Returns the TypeScript source of each released module, by its path. */
 export const renderCompatModules = (rows: readonly ReleasedExportEntry[]): Map<string, string> =>
-  new Map([...groupBy(rows, ({ path }) => path)].map(([path, names]) => [path, renderModule(path, names)]));
+  new Map([...Map.groupBy(rows, ({ path }) => path)].map(([path, names]) => [path, renderModule(path, names)]));
 
 export function writeCompatModules(root: string, rows: readonly ReleasedExportEntry[]): void {
   const modules = renderCompatModules(rows);

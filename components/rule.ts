@@ -5,7 +5,6 @@
 
 import { ANONYMOUS_USER } from "../kafka/access/platformUsers.ts";
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
-import { groupBy } from "../kafka/values/lists.ts";
 import { parseHeapBytes, parseQuantityBytes } from "../kafka/values/units.ts";
 import type { ParsedSettings } from "./schema.ts";
 import type { Settings, TopicSettings, UserSettings } from "./settings.ts";
@@ -86,4 +85,4 @@ export function coordinationNodeSets(settings: Settings): ("controllers" | "zook
 
 /** Groups items by key and returns the groups that have more than one item. */
 export const findDuplicateGroups = <T>(items: readonly T[], keyOf: (item: T) => string): T[][] =>
-  [...groupBy(items, keyOf).values()].filter((group) => group.length > 1);
+  [...Map.groupBy(items, keyOf).values()].filter((group) => group.length > 1);

@@ -1,8 +1,8 @@
 /**
  * Installs the packages of package-lock.json if any are missing or have the wrong version, and does nothing otherwise.
- * It runs before `npm start`, `npm test` and similar scripts, so it must work on whichever Node the machine has, with
- * no packages installed.
+ * It runs before `npm start`, `npm test` and similar scripts, so it must work with no packages installed.
  */
+import "./nodeVersion.mjs";
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -10,7 +10,6 @@ import { fileURLToPath } from "node:url";
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const modules = join(root, "node_modules");
-const node = join(modules, ".bin", process.platform === "win32" ? "node.cmd" : "node");
 
 /**
  * Returns the packages of a lock file by path. Returns undefined if the file is missing, as it is after an unfinished
@@ -30,24 +29,15 @@ function findInstallReason() {
     if (path === "" || (installed[path] === undefined && wanted[path].optional)) return false;
     return installed[path]?.version !== wanted[path].version;
   });
-  if (mismatch !== undefined) return `${mismatch} is not the one of package-lock.json`;
-  return existsSync(node) ? undefined : "the Node that the project brings is missing";
+  return mismatch === undefined ? undefined : `${mismatch} is not the one of package-lock.json`;
 }
 
-const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-if (major < 20 || (major === 20 && minor < 19)) {
-  console.error(
-    `Node ${process.versions.node} is too old: install Node 20.19 or later (the project brings its own 24).`,
-  );
-  process.exit(1);
-}
 const installReason = findInstallReason();
 if (installReason !== undefined) {
   console.error(`Installing packages: ${installReason} …`);
   const npm = process.env.npm_execpath;
-  // The log level hides npm's warnings about packages that need a newer Node, because those packages run on the bundled
-  // Node. The bundled Node is a development dependency, which NODE_ENV=production would omit without --include=dev.
-  // Pulumi's packages are peer dependencies, which a user's npm configuration may omit too.
+  // NODE_ENV=production would omit the development dependencies, and a user's npm configuration may omit Pulumi's
+  // packages, which are peer dependencies.
   const included = ["--include=dev", "--include=peer", "--legacy-peer-deps=false"];
   const args = ["ci", ...included, "--no-audit", "--no-fund", "--loglevel=error"];
   // Standard output is reserved for the next command, whose output may be parsed as JSON or evaluated by a shell.
@@ -56,10 +46,4 @@ if (installReason !== undefined) {
     ? spawnSync(process.execPath, [npm, ...args], options)
     : spawnSync("npm", args, { ...options, shell: process.platform === "win32" });
   if (status !== 0) process.exit(status ?? 1);
-  if (!existsSync(node)) {
-    console.error(
-      "npm skipped install scripts, which the node package needs: run `npm rebuild node --ignore-scripts=false`.",
-    );
-    process.exit(1);
-  }
 }

@@ -1,6 +1,6 @@
 /**
  * Recognises a program that consists of nothing but this package. Only such a program gets the linked files and the
- * patched SDK. This module is JavaScript, because Pulumi's runner loads it on any version of Node.js.
+ * patched SDK. This module is JavaScript, because Pulumi's runner loads it before the loader of TypeScript.
  */
 import { readFileSync, realpathSync, statSync } from "node:fs";
 

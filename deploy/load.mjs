@@ -1,4 +1,4 @@
-/** Loads the program's modules in a form that the running Node version supports. */
+/** Loads the program's modules from their compiled, linked or source files. */
 import { existsSync, realpathSync } from "node:fs";
 import module from "node:module";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -11,18 +11,17 @@ const isPackage = import.meta.url.includes("/node_modules/");
 const isCheckout = existsSync(new URL("../tsconfig.json", import.meta.url));
 
 /**
- * Imports a module of the program. An installed package contains compiled JavaScript, and in a checkout Node 22.18 or
- * later runs the TypeScript directly. tsx is used on older versions, and for a package that was installed without its
- * scripts, because Node does not strip types under node_modules.
+ * Imports a module of the program. An installed package contains compiled JavaScript, and in a checkout Node.js runs the
+ * TypeScript directly. tsx is used for a package that was installed without its scripts, because Node.js does not strip
+ * types under node_modules.
  * @param path the module's path relative to the program's folder, without the extension
  */
 export async function load(path) {
   const compiled = new URL(`../${path}.js`, import.meta.url);
   const useCompiled = !isCheckout && existsSync(compiled);
   if (useCompiled || (process.features.typescript && !isPackage)) {
-    // Node 20 has neither of these functions.
-    module.enableCompileCache?.();
-    module.registerHooks?.({ resolve });
+    module.enableCompileCache();
+    module.registerHooks({ resolve });
   } else {
     const { register } = await import("tsx/esm/api");
     register();
@@ -37,7 +36,7 @@ export async function load(path) {
  * @param prefix selects a smaller variant of the module, if the linker has made one with this prefix
  */
 export async function loadLinked(path, prefix = "") {
-  module.enableCompileCache?.();
+  module.enableCompileCache();
   const folder = process.env.KAFKA_PLATFORM_SOURCES === "1" ? undefined : await findLinkedFolder(prefix);
   return folder === undefined
     ? load(path)

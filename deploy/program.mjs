@@ -1,11 +1,9 @@
 /** The entry point that `pulumi` runs. It loads index.ts. */
+import "./nodeVersion.mjs";
 import { isAloneInRunner, quietRunnerSdk } from "./engine/pulumiRunner.mjs";
 import { load, loadLinked } from "./load.mjs";
 import { exposeDefaultExportToPulumi, requireCall } from "./requiredEntry.mjs";
 
-if (Number.parseInt(process.versions.node, 10) < 20) {
-  throw new Error(`Node ${process.versions.node} is too old: put Node 20.19 or later before it in PATH`);
-}
 // The SDK captures a stack trace for every resource, and applying source maps to them takes longer than all other work.
 Error.prepareStackTrace = undefined;
 

@@ -16,7 +16,7 @@ export interface HostFacts {
   uid: number;
   /** The `ID` and `VERSION_ID` from /etc/os-release, such as `debian 12`. */
   distribution: string;
-  /** The version of the `go` on PATH, such as `1.26.8`, or undefined if Go is not installed. */
+  /** The version of the `go` on PATH, such as `1.27.5`, or undefined if Go is not installed. */
   go: string | undefined;
 }
 
@@ -31,7 +31,7 @@ export async function readHostFacts(): Promise<HostFacts> {
   };
 }
 
-/** Returns the version of the `go` on PATH, such as `1.26.8`, or undefined if Go is not installed. */
+/** Returns the version of the `go` on PATH, such as `1.27.5`, or undefined if Go is not installed. */
 export async function readGoVersion(): Promise<string | undefined> {
   if (findExecutable("go") === undefined) return undefined;
   return /go(\d+\.\d+(\.\d+)?)/.exec(await runHostCommand("go", ["env", "GOVERSION"]))?.[1];

@@ -66,8 +66,8 @@ export const K3S_IMAGE = "rancher/k3s:v1.34.3-k3s1";
 /** The Kubernetes release line for minikube. Each version of minikube knows other patch releases. */
 export const MINIKUBE_KUBERNETES_LINE = "1.34";
 
-/** The oldest Go version that can build the tools. Pulumi's CLI requires the newest one. */
-export const MIN_GO_VERSION = "1.26.6";
+/** The oldest Go version with which the tools are built. */
+export const MIN_GO_VERSION = "1.27.0";
 
 /**
  * Returns the version of an installed `@pulumi/<name>` SDK, which is also the version of the provider plugin that it

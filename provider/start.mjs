@@ -2,6 +2,7 @@
  * The plugin's entry point, which Pulumi starts for a program that has added this package. It has no top-level await,
  * because it is loaded with `require`.
  */
+import "../deploy/nodeVersion.mjs";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { load } from "../deploy/load.mjs";

@@ -56,9 +56,9 @@ jobs:
       - name: Install git, Python and Go
         run: |
           apt-get update
-          apt-get install --yes --no-install-recommends git openssl procps python3 python3-venv zstd
-          micromamba create --yes --prefix /opt/go --override-channels --channel conda-forge go-nocgo=1.26
-          echo /opt/go/bin >> "$GITHUB_PATH"
+          apt-get install --yes --no-install-recommends git libatomic1 openssl procps zstd
+          micromamba create --yes --prefix /opt/tools --override-channels --channel conda-forge go-nocgo=1.27 python=3.15 pip
+          echo /opt/tools/bin >> "$GITHUB_PATH"
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
           # The tests deploy earlier releases from the history.

@@ -22,7 +22,7 @@ defaults:
     shell: bash
 env:
   # The oldest release that README allows.
-  NODE_VERSION: "20.19"
+  NODE_VERSION: "26.0"
 jobs:
   kind:
     runs-on: ${{ matrix.runner }}

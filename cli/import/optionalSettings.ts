@@ -8,7 +8,6 @@ import {
   type JsonObject,
   type SettingPathSegment,
 } from "../../components/shared/settings/path.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { mayBeSecret } from "../../kafka/values/redaction.ts";
 import type { SettingsProblem } from "../../stacks/settings/load.ts";
 import { assertNoFieldProblems } from "./fields.ts";
@@ -54,7 +53,7 @@ export function withOptionalSettings(
       for (const setting of findCauses(path, found, settingsByPath))
         if (!reasons.has(setting)) reasons.set(setting, `the rule ${rule} refuses ${path}, and expects ${expected}`);
   }
-  for (const [reason, entries] of groupBy(reasons, ([, why]) => why))
+  for (const [reason, entries] of Map.groupBy(reasons, ([, why]) => why))
     notes.push(`${[...new Set(entries.map(([{ source }]) => source))].join(", ")}: ${reason}`);
   changes.push(...remaining().flatMap((setting) => setting.changes ?? []));
   return merge(settings, remaining()).merged;

@@ -11,7 +11,6 @@ import type { RoleGrant } from "../../kafka/access/roles.ts";
 import { ANY_CLIENT_ID, type QuotaLimits, USER_NAME_PATTERN } from "../../kafka/access/userFile.ts";
 import { isKnownTopicConfigKey } from "../../kafka/catalogue/catalogue.ts";
 import { managedTopicKeyReason } from "../../kafka/managedKeys.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
 import { formatProblem, loadSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
@@ -114,7 +113,7 @@ const problemKey = ({ rule, path }: SettingsProblem): string => `${rule} ${path}
 
 /** Returns one line with the problems grouped by rule, because the same rule often fails for every topic. */
 function describeProfileDowngrade(refused: readonly SettingsProblem[]): string {
-  const rules = groupBy(refused, ({ rule }) => rule);
+  const rules = Map.groupBy(refused, ({ rule }) => rule);
   const summaries = [...rules].map(([rule, [first, ...others]]) =>
     others.length === 0 ? `${rule} (${first?.path})` : `${rule} (${first?.path} and ${others.length} more)`,
   );
@@ -186,7 +185,7 @@ function convertTopics(
     for (const key of unknown) skipped.push({ config: key, topic: topic.name });
     return [topic.name, { ...settings, ...tiered.settings }] as const;
   });
-  for (const [key, entries] of groupBy(skipped, (entry) => entry.config))
+  for (const [key, entries] of Map.groupBy(skipped, (entry) => entry.config))
     notes.push(
       `config ${key} of topic ${entries.map(({ topic }) => topic).join(", ")}: the stack does not accept this key or its value`,
     );
@@ -228,7 +227,7 @@ function describePasswordSecrets(users: readonly SourceUser[]): string[] {
   const entries = users.flatMap(({ name: user, passwordSecret }) =>
     passwordSecret ? { user, ...passwordSecret } : [],
   );
-  return [...groupBy(entries, ({ name }) => name)].map(([secret, all]) => {
+  return [...Map.groupBy(entries, ({ name }) => name)].map(([secret, all]) => {
     const keys = all.map(({ user, key }) => (key === user ? user : `${user} (${key} in the source)`));
     return `passwordFrom refers to the Secret ${secret}; before you deploy, create it in the stack's namespace, with each password under its user's name: ${keys.join(", ")} (docs/migrate.md#keep-the-passwords)`;
   });

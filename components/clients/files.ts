@@ -2,7 +2,6 @@
 
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { formatPropertyLine } from "../../kafka/properties.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { memoizeByValue } from "../shared/memoize.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
 
@@ -78,7 +77,7 @@ const MAX_KEY_LENGTH = 253;
 /** Returns a variable for each topic, such as `KAFKA_TOPIC_ORDER_CREATED=order.created`. */
 export function topicEnvVariables(topics: readonly string[]): Record<string, string> {
   const variable = (topic: string) => `KAFKA_TOPIC_${topic.toUpperCase().replaceAll(/[^A-Z0-9]/g, "_")}`;
-  const owners = groupBy([...topics].sort(), variable);
+  const owners = Map.groupBy([...topics].sort(), variable);
   return Object.fromEntries(
     [...owners].flatMap(([key, [topic, ...others]]) =>
       topic && !others.length && key.length <= MAX_KEY_LENGTH ? [[key, topic]] : [],

@@ -3,7 +3,6 @@
  * all topics could take megabytes in each namespace.
  */
 
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { Settings } from "../settings.ts";
 import type { ClientNamespaceSettings } from "./objects.ts";
 
@@ -14,7 +13,7 @@ export function allClientNamespaces({
   users,
 }: Settings): Record<string, ClientNamespaceSettings> {
   const presentTopics = new Set(topics.items.filter(({ state }) => state === "present").map(({ name }) => name));
-  const usersByTeam = groupBy(Object.values(users.items), ({ team }) => team);
+  const usersByTeam = Map.groupBy(Object.values(users.items), ({ team }) => team);
   const teamNamespaces = Object.values(teams?.items ?? {}).flatMap((team) => {
     const grants = (usersByTeam.get(team.name) ?? []).flatMap((user) => user.grants);
     const referencedTopics = new Set([

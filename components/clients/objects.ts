@@ -5,7 +5,6 @@
 
 import { renderClientProperties, scramClientProperties } from "../../kafka/access/loginProperties.ts";
 import { formatPropertyLine } from "../../kafka/properties.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { JavaTrustStoreData } from "../certificates/objects.ts";
 import type { ExternalClientConfig } from "../externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../namespace/objects.ts";
@@ -125,7 +124,7 @@ function listenerFiles(
 }
 
 const groupLoginsByNamespace = memoize(({ logins = [] }: KafkaClientsArgs) =>
-  groupBy(
+  Map.groupBy(
     logins.flatMap((login) => [...new Set(login.namespaces)].map((namespace) => ({ namespace, login }))),
     ({ namespace }) => namespace,
   ),

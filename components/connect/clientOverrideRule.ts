@@ -1,7 +1,6 @@
 /** Checks the client settings that a connector has for itself. */
 
 import { clientsSupportingKey } from "../../kafka/catalogue/catalogue.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { suggestSimilarDottedKeys } from "../../kafka/values/suggestions.ts";
 import { findKafkaVersionInfo } from "../../kafka/versions.ts";
 import { memoize } from "../shared/memoize.ts";
@@ -68,7 +67,7 @@ function findPolicyProblem({ connect, kafka }: ConnectSettingsView): Problem | u
 }
 
 const sinksByGroup = memoize(({ connectors }: ConnectSettingsView["connect"]) =>
-  groupBy(
+  Map.groupBy(
     Object.entries(connectors).filter(([, connector]) => connector.state !== "absent" && isSink(connector)),
     ([name, { config }]) => sinkGroup(name, config),
   ),

@@ -3,7 +3,6 @@
  * converters.
  */
 
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { memoize } from "../shared/memoize.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
@@ -41,7 +40,7 @@ const topicKeyPath = (topic: string, key: string): string =>
   /^[\w-]+$/.test(topic) ? `topics.items.${topic}.${key}` : `topics.items["${topic}"].${key}`;
 
 const groupWritersByTopic = memoize(({ connectors }: ConnectSettingsView["connect"]) =>
-  groupBy(
+  Map.groupBy(
     Object.entries(connectors).flatMap((writer) => {
       const [, { writes, state }] = writer;
       return state === "absent" ? [] : [...new Set(writes)].map((topic) => ({ topic, writer }));

@@ -1,6 +1,5 @@
 /** Rules for the plugins and topics that connectors refer to, and the list of all rules for their configs. */
 
-import { groupBy } from "../../kafka/values/lists.ts";
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { memoize } from "../shared/memoize.ts";
@@ -21,7 +20,7 @@ const indexPresentTopics = memoize(({ items }: ConnectSettingsView["topics"]) =>
 );
 const indexKeys = memoize((map: object) => createNameIndex(Object.keys(map)));
 const groupConnectorsByPlugin = memoize(({ connectors }: ConnectSettingsView["connect"]) =>
-  groupBy(Object.keys(connectors), (name) => connectors[name]?.plugin),
+  Map.groupBy(Object.keys(connectors), (name) => connectors[name]?.plugin),
 );
 
 export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [

@@ -1,6 +1,5 @@
 /** Works out which topics a stack intends to replicate, so that the rules can check them. */
 
-import { groupBy } from "../../kafka/values/lists.ts";
 import { SCHEMA_REGISTRY_TOPICS } from "../schemaRegistry/distributions.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import { matchesWholeName } from "./filters.ts";
@@ -19,7 +18,7 @@ export const literalTopicNames = (patterns: readonly string[]): string[] =>
 
 /** Removes duplicate findings, which occur when several flows share a topic list. */
 export const uniqueFindings = (findings: readonly RuleFinding[]): RuleFinding[] =>
-  [...groupBy(findings, ({ path, found }) => JSON.stringify([path, found])).values()].flatMap((equal) =>
+  [...Map.groupBy(findings, ({ path, found }) => JSON.stringify([path, found])).values()].flatMap((equal) =>
     equal.slice(0, 1),
   );
 

@@ -1,6 +1,5 @@
 /** Builds the repair's account. Apart from Events, pods and the hosts of Routes, its permissions are for objects with given names. */
 import type { types } from "@pulumi/kubernetes";
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { PlatformContext } from "../context.ts";
 import { CUSTOM_HOST_ACCESS } from "../externalAccess/openshiftRoutes.ts";
 import { rbacRoleObjects, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
@@ -24,7 +23,7 @@ const verbsOf = ({ policy }: RepairTarget): string[] => [
 ];
 
 function rulesFor(targets: readonly RepairTarget[]): PolicyRule[] {
-  const groups = groupBy(targets, (target) => {
+  const groups = Map.groupBy(targets, (target) => {
     const { api, plural } = target.address;
     return [api === "api/v1" ? "" : api.split("/")[1], plural, ...verbsOf(target)].join(" ");
   });
@@ -54,7 +53,7 @@ export function repairAccountObjects(
 ): PlatformObject[] {
   const labels = context.labels("kafka-agent");
   const home = stack.namespace.name;
-  const byNamespace = groupBy(targets, ({ address }) => address.namespace);
+  const byNamespace = Map.groupBy(targets, ({ address }) => address.namespace);
   return [
     ...serviceAccountWithRoleObjects({ name: REPAIR_NAME, labels, imagePullSecrets }, [
       ...coreRule("secrets", listSecrets, ["get"]),

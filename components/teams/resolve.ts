@@ -1,6 +1,5 @@
 /** Resolves the team settings by filling in the defaults and attaching each team's topic descriptions. */
 
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { ParsedSettings } from "../schema.ts";
 import type { DeepReadonly } from "../shared/settings/section.ts";
 import type { TopicDescription } from "./request/items.ts";
@@ -38,7 +37,7 @@ export function resolveTeams(
   { topics }: TeamDeclarations = NO_TEAM_DECLARATIONS,
 ): ResolvedTeamsSettings | undefined {
   if (Object.keys(items).length === 0) return undefined;
-  const topicsByTeam = groupBy(topics, ([, { team }]) => team);
+  const topicsByTeam = Map.groupBy(topics, ([, { team }]) => team);
   const teams = Object.entries(items).map(([name, team]): [string, ResolvedTeam] => [
     name,
     {

@@ -1,6 +1,6 @@
 /** Finds the clients of all topics, including the topics that teams have requested or applications have created. */
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
-import { groupBy, sum } from "../../kafka/values/lists.ts";
+import { sum } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import type { TopicChange } from "./changes.ts";
 import { byUrgency, describeReader, findAffectedGroups } from "./groups.ts";
@@ -21,7 +21,7 @@ export async function findClientsOfAllTopics(
     .map((name): TopicChange => ({ kind: "topic-deleted", subject: name, title: `Topic ${name} is deleted` }));
   const { found, notes } = await findAffectedGroups(client, changes, settings);
   const all = [...found].flatMap(([{ subject }, { clients }]) => clients.map((one) => ({ ...one, topic: subject })));
-  const clients = [...groupBy(all, ({ kind, name }) => `${kind} ${name}`).values()].flatMap(mergeTopics);
+  const clients = [...Map.groupBy(all, ({ kind, name }) => `${kind} ${name}`).values()].flatMap(mergeTopics);
   const ofKind = (wanted: AffectedClient["kind"]): AffectedClient[] =>
     clients.filter(({ kind }) => kind === wanted).sort(byUrgency);
   const isComplete = [...found.values()].every((topic) => topic.isComplete);

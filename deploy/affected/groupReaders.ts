@@ -8,7 +8,6 @@ import {
 } from "../../components/monitoring/job/observe.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../kafka/client/connection.ts";
 import { describeError } from "../../kafka/client/retry.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 
 /** A group that has members on a topic, or committed offsets in it. */
@@ -97,7 +96,7 @@ function toReaders(
   { id, members = 0, committed }: ObservedConsumerGroup,
   topicsByMember: TopicsByMember | undefined,
 ): TopicReader[] {
-  const offsets = groupBy(committed, ({ topic }) => topic);
+  const offsets = Map.groupBy(committed, ({ topic }) => topic);
   const membersOf = new Map([...offsets.keys()].map((topic) => [topic, topicsByMember ? 0 : members]));
   for (const topics of topicsByMember ?? [])
     for (const topic of new Set(topics)) membersOf.set(topic, (membersOf.get(topic) ?? 0) + 1);

@@ -4,7 +4,6 @@ import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { type PartitionWithLeader, partitionsFromMetadata } from "../../kafka/client/offsets.ts";
 import { describeError } from "../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../kafka/client/topicConfigs.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
 import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
@@ -38,10 +37,10 @@ export async function findAffectedGroups(
   settings: Settings,
 ): Promise<LookupResult> {
   const metadata = await client.call("any", "Metadata", null, false, false);
-  const partitions = groupBy(partitionsFromMetadata(metadata), ({ topic }) => topic);
+  const partitions = Map.groupBy(partitionsFromMetadata(metadata), ({ topic }) => topic);
   const { readers, missingGroups, missingTopics } = await fetchTopicReaders(client, metadata);
   const problems = [...missingGroups, ...missingTopics];
-  const readersOf = groupBy(readers, ({ topic }) => topic);
+  const readersOf = Map.groupBy(readers, ({ topic }) => topic);
   const read = [...readersOf.keys()].filter((topic) => partitions.has(topic));
   const deletions = (await Promise.all(changes.map((change) => listDeletions(client, change, read, settings))))
     .flat()
@@ -76,7 +75,7 @@ export async function findAffectedGroups(
       const counts = { members, ...(records === undefined ? {} : { records }) };
       return [{ kind: "group", name: group, effect, ...counts, ...settings.ownerOf({ group }) }];
     });
-  const byChange = groupBy(deletions, ({ change }) => change);
+  const byChange = Map.groupBy(deletions, ({ change }) => change);
   const found = new Map(
     changes.map((change) => {
       const own = byChange.get(change) ?? [];
@@ -121,7 +120,7 @@ async function fetchRanges(
   partitions: ReadonlyMap<string, readonly PartitionWithLeader[]>,
 ): Promise<Map<Deletion, (OffsetRange | undefined)[]>> {
   const partitionsOf = ({ topic }: Deletion) => partitions.get(topic) ?? [];
-  const batches = [...groupBy(deletions, ({ limits }) => JSON.stringify(limits ?? null)).values()].map(
+  const batches = [...Map.groupBy(deletions, ({ limits }) => JSON.stringify(limits ?? null)).values()].map(
     async (batch) => {
       const ranges = await fetchDeletedRanges(client, batch.flatMap(partitionsOf), batch[0]?.limits);
       return batch.map((deletion) => [deletion, partitionsOf(deletion).map((entry) => ranges.get(entry))] as const);

@@ -4,7 +4,6 @@
  * it may run unattended and be killed, and a busy old client would then fill the logs until the broker restarts.
  */
 import type { V1Pod } from "@kubernetes/client-node";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { describeApiError } from "../../stacks/apiServer/retry.ts";
 import { listPodsByApp } from "../cluster/cluster.ts";
@@ -83,7 +82,7 @@ export function summarizeOldClients(
   const counted = brokers.filter(({ counts }) => typeof counts === "object");
   const counts = brokers.flatMap((broker) => (typeof broker.counts === "object" ? broker.counts : []));
   const explained = new Set(brokers.flatMap(({ logged }) => logged.map(({ request }) => request)));
-  const unexplained = [...groupBy(counts, ([request]) => request)]
+  const unexplained = [...Map.groupBy(counts, ([request]) => request)]
     .filter(([request]) => !explained.has(request))
     .map(([request, all]) =>
       formatCount(
@@ -105,7 +104,7 @@ export function summarizeOldClients(
     ...(brokers.some((broker) => broker.counts === undefined)
       ? ["Old requests were not counted, because monitoring.enabled is false."]
       : []),
-    ...[...groupBy(brokers, (broker) => broker.counts)].flatMap(([reason, failed]) =>
+    ...[...Map.groupBy(brokers, (broker) => broker.counts)].flatMap(([reason, failed]) =>
       typeof reason === "string"
         ? [asSentence(`The counters of ${failed.map(({ pod }) => pod).join(", ")} are missing: ${reason}`)]
         : [],

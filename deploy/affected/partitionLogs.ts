@@ -6,7 +6,6 @@ import {
   LATEST_TIMESTAMP,
   type PartitionWithLeader,
 } from "../../kafka/client/offsets.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { LowerRetention } from "./changes.ts";
 
 /** Requests the first offset on the broker's own disk. With tiered storage, older records are in remote storage. */
@@ -27,7 +26,7 @@ export async function fetchDeletedRanges(
   partitions: readonly PartitionWithLeader[],
   limits: LowerRetention | undefined,
 ): Promise<Map<PartitionWithLeader, OffsetRange>> {
-  const byLeader = groupBy(partitions, ({ leader }) => leader && `${leader.host}:${leader.port}`);
+  const byLeader = Map.groupBy(partitions, ({ leader }) => leader && `${leader.host}:${leader.port}`);
   const results = await Promise.allSettled([...byLeader.values()].map((led) => askLeader(client, led, limits)));
   return new Map(results.flatMap((result) => (result.status === "fulfilled" ? result.value : [])));
 }
@@ -65,7 +64,7 @@ async function fetchSizes(
   client: KafkaClusterClient,
   partitions: readonly PartitionWithLeader[],
 ): Promise<Map<string, number>> {
-  const request = [...groupBy(partitions, ({ topic }) => topic)].map(([name, all]) => ({
+  const request = [...Map.groupBy(partitions, ({ topic }) => topic)].map(([name, all]) => ({
     name,
     partitions: all.map(({ partition }) => partition),
   }));

@@ -5,7 +5,6 @@
 
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { KAFKA_4_REQUEST_LIMITS } from "../../kafka/catalogue/removedRequests.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import { formatAge } from "./lookup.ts";
 import type { OwnerLookup } from "./owners.ts";
@@ -88,7 +87,7 @@ export function describeOldClients(
   ownerOf: OwnerLookup,
   now = Date.now(),
 ): AffectedClient[] {
-  const byClient = groupBy(requests, ({ address, user, clientId }) => JSON.stringify([address, user, clientId]));
+  const byClient = Map.groupBy(requests, ({ address, user, clientId }) => JSON.stringify([address, user, clientId]));
   return [...byClient.values()]
     .map((sent): AffectedClient => {
       const { address, user, clientId, at } = sent.reduce((last, request) => (request.at > last.at ? request : last));

@@ -11,7 +11,6 @@ import type {
 } from "../../components/groups/job/input.ts";
 import type { Settings } from "../../components/settings.ts";
 import { createTeamOwnerLookup } from "../../components/teams/request/owner.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { buildAdminPodSpec, type DeployedStack, FULL_LOG_LINES, parseJobReport } from "./adminPod.ts";
 import { runOneOffJob } from "./cluster.ts";
 
@@ -84,7 +83,7 @@ export async function applyOffsetReset(
   group: string,
   plan: readonly PartitionOffsetReset[],
 ): Promise<void> {
-  const moves = [...groupBy(plan, ({ topic }) => topic)].map(
+  const moves = [...Map.groupBy(plan, ({ topic }) => topic)].map(
     ([topic, resets]) => [topic, resets.map(({ partition, from, to }): OffsetChange => [partition, from, to])] as const,
   );
   await expectOutcome(agent, { action: "reset", group, moves: Object.fromEntries(moves) }, "reset");

@@ -8,7 +8,6 @@ import type { ExternalListener } from "../../components/externalAccess/externalL
 import { nextClaimExpansionStep, type VolumeClaim } from "../../components/shared/runtime/claims.ts";
 import { type HealthCheckExpectations, listExpectedClaims } from "../../components/verify/health.ts";
 import type { VerifyCheckResult } from "../../components/verify/job/results.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { describeApiError, ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import {
@@ -121,7 +120,7 @@ async function checkClaimSizes(
     return [`${name}: found ${step.from}, expected ${size} (${setting}). Expand it with: ${remedy}`];
   });
   if (problems.length > 0) return { state: "FAIL", detail: problems.join("; ") };
-  const counts = [...groupBy(expected, ({ size }) => size)].map(
+  const counts = [...Map.groupBy(expected, ({ size }) => size)].map(
     ([size, alike]) => `${pluralize(alike.length, "claim")} of at least ${size}`,
   );
   return { state: "ok", detail: counts.join(", ") };

@@ -3,7 +3,6 @@
  * otherwise bury a warning about the change itself.
  */
 import { formatProblemBlock, type SettingsProblem } from "../../components/shared/settings/problem.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { CONTEXT_RULE_ID } from "../../stacks/ownership/fixedContext.ts";
 import { SETTINGS_RULES } from "../../stacks/settings/rules/index.ts";
 import type { OperationResult } from "../engine/results.ts";
@@ -20,7 +19,7 @@ const withParents = (path: string): string[] => [...path.matchAll(/[.[]|$/g)].ma
 
 /** Prints a sentence that several warnings share only once, followed by the details of each warning. */
 function toLines(warnings: readonly string[]): string[] {
-  const bySentence = groupBy(
+  const bySentence = Map.groupBy(
     warnings.map((warning) => warning.split(/\n\s*/)),
     ([sentence = ""]) => sentence,
   );

@@ -8,7 +8,6 @@ import type { V1CronJob, V1Job, V1JobCondition, V1Pod } from "@kubernetes/client
 import { CERTIFICATE_DELIVERY_NAME } from "../../components/clientCertificates/deliveries.ts";
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { driftCronJobName } from "../../components/topics/names.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { redactLikelySecrets } from "../../kafka/values/redaction.ts";
 import { listInitStatuses } from "../cluster/logs/agentContainer.ts";
 import { describeExit, lastExitOf } from "../cluster/logs/containerExit.ts";
@@ -48,14 +47,14 @@ export function findFailedJobs(
   deployment: Deployment | undefined,
   context: StatusContext,
 ): StatusFinding[] {
-  const runs = groupBy(workloads.jobs, (job) => cronJobOf(job) ?? "");
+  const runs = Map.groupBy(workloads.jobs, (job) => cronJobOf(job) ?? "");
   // An account may be allowed to list Jobs, but not CronJobs.
   const cronJobs = new Set([
     ...workloads.cronJobs.map(nameOf),
     ...workloads.jobs.flatMap((job) => cronJobOf(job) ?? []),
   ]);
   return [
-    ...[...groupBy(runs.get("") ?? [], baseNameOf).values()].flatMap((jobs) =>
+    ...[...Map.groupBy(runs.get("") ?? [], baseNameOf).values()].flatMap((jobs) =>
       checkDeploymentJob(jobs, workloads.pods, deployment, context),
     ),
     ...[...cronJobs].flatMap((name) => checkCronJob(name, runs.get(name) ?? [], workloads, context)),

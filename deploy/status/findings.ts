@@ -1,7 +1,6 @@
 /** Decides what makes a platform unhealthy, and what is only a warning. */
 import { isConnectorRestartsName } from "../../components/connect/autoRestart.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../kafka/values/messageText.ts";
 import { formatBytes, HOUR_MS } from "../../kafka/values/units.ts";
 import type { StatusContext } from "./context.ts";
@@ -22,7 +21,7 @@ export function findProblems(
     problems.push({ message, ...(command === undefined ? {} : { command }) });
   };
   const unready = nodes.filter(({ ready }) => !ready);
-  for (const [reason, alike] of groupBy(unready, (node) => node.reason?.message)) {
+  for (const [reason, alike] of Map.groupBy(unready, (node) => node.reason?.message)) {
     const subject = `${summarizeList(alike.map(({ pod }) => pod))} ${alike.length === 1 ? "is" : "are"}`;
     problems.push({ ...alike[0]?.reason, message: `${subject} not ready: ${reason}.` });
   }
@@ -43,7 +42,7 @@ export function findProblems(
   if (partitions?.underReplicated.count !== partitions?.underMinIsr?.count)
     reportPartitions(partitions?.underReplicated, "under-replicated");
   const full = nodes.filter(({ disk }) => disk?.level === "full");
-  for (const [pool, alike] of groupBy(full, (node) => node.pool)) {
+  for (const [pool, alike] of Map.groupBy(full, (node) => node.pool)) {
     const setting = `${pool === undefined ? "kafka" : `kafka.pools.${pool}`}.storage.data`;
     const pods = summarizeList(alike.map(({ pod }) => pod));
     report(`The disk of ${pods} is nearly full. Raise ${setting} or lower the retention.`);
@@ -82,7 +81,7 @@ export function findWarnings(facts: StatusFacts, { kubectl }: Commands): StatusF
   const restarted = nodes.flatMap(({ pod, ready, lastExit }) =>
     ready && lastExit && Date.parse(lastExit.at) > now - HOUR_MS ? [{ pod, ...lastExit }] : [],
   );
-  for (const [what, alike] of groupBy(restarted, ({ container, reason }) => `container ${container} ${reason}`)) {
+  for (const [what, alike] of Map.groupBy(restarted, ({ container, reason }) => `container ${container} ${reason}`)) {
     warnings.push({
       message: `${summarizeList(alike.map(({ pod }) => pod))} restarted within the last hour: ${what}.`,
       command: kubectl(`logs ${alike[0]?.pod} -c ${alike[0]?.container} --previous`),

@@ -1,7 +1,7 @@
 /** Formats the status for the terminal. The verdict comes last, so that it stays visible below a long table. */
 import { describeRepair } from "../../components/repair/job/report.ts";
 import { wrap } from "../../components/shared/settings/problem.ts";
-import { groupBy, sum } from "../../kafka/values/lists.ts";
+import { sum } from "../../kafka/values/lists.ts";
 import { alignTableRows, pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";
 import { DAY_MS, formatBytes, HOUR_MS, MINUTE_MS, SECOND_MS } from "../../kafka/values/units.ts";
 import { type Colors, NO_COLORS } from "../colors.ts";
@@ -40,7 +40,7 @@ export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS,
   const { changes, unseen, warnings } = status;
   const section = (title: string, findings: readonly StatusFinding[], style: Style = colors.heading): string[] =>
     findings.length === 0 ? [] : [style(title), ...formatFindings(findings, colors, width)];
-  const notSeen = [...groupBy(unseen, ({ reason }) => reason)].map(([reason, parts]) => ({
+  const notSeen = [...Map.groupBy(unseen, ({ reason }) => reason)].map(([reason, parts]) => ({
     message: capitalize(parts.map(({ what }) => what).join("; ")),
     detail: reason,
   }));
@@ -98,7 +98,7 @@ function formatNodes({ nodes, checkedAt }: PlatformStatus, colors: Colors): stri
   const roleOf = ({ role, combined }: NodeStatus): string => (combined ? "broker, controller" : role);
   const isFine = ({ ready, disk }: NodeStatus): boolean => ready && (disk?.level ?? "ok") === "ok";
   const groups = [
-    ...groupBy(nodes, (node) =>
+    ...Map.groupBy(nodes, (node) =>
       nodes.length > MAX_SINGLE_NODES && isFine(node) ? `${roleOf(node)}/${node.pool}/${node.zone}` : node.pod,
     ).values(),
   ];
@@ -226,7 +226,7 @@ function formatThrottling({ producerBytesPerSecond, replication }: ThrottlingSta
     producerBytesPerSecond === null
       ? []
       : [colors.danger(`producers at ${formatBytes(producerBytesPerSecond)}/s (disk guard)`)];
-  const replicas = [...groupBy(replication, ({ bytesPerSecond }) => bytesPerSecond)].map(([rate, brokers]) =>
+  const replicas = [...Map.groupBy(replication, ({ bytesPerSecond }) => bytesPerSecond)].map(([rate, brokers]) =>
     colors.warning(`replication at ${formatBytes(rate)}/s on ${summarizeList(brokers.map(({ pod }) => pod))}`),
   );
   return [...producers, ...replicas].join("; ") || "none";

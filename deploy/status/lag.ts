@@ -5,7 +5,7 @@ import { VERIFY_CONSUMER_GROUP } from "../../kafka/access/platformUsers.ts";
 import { formatTopicPartition } from "../../kafka/admin/clusterState.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { fetchAvailableOffsetsAtTime, LATEST_TIMESTAMP, partitionsFromMetadata } from "../../kafka/client/offsets.ts";
-import { groupBy, sum } from "../../kafka/values/lists.ts";
+import { sum } from "../../kafka/values/lists.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import type { StatusContext } from "./context.ts";
 import type { Metadata } from "./partitions.ts";
@@ -44,7 +44,7 @@ const partitionKey = ({ topic, partition }: { readonly topic: string; readonly p
 
 function rankGroups(groups: readonly ObservedConsumerGroup[], ends: ReadonlyMap<string, number>): LagStatus {
   const lags = groups.map(({ id, members, committed }): GroupLag => {
-    const byTopic = [...groupBy(committed, ({ topic }) => topic)].map(([topic, offsets]) => ({
+    const byTopic = [...Map.groupBy(committed, ({ topic }) => topic)].map(([topic, offsets]) => ({
       topic,
       records: sum(
         offsets.map((entry) => entry.lag ?? Math.max(0, (ends.get(partitionKey(entry)) ?? 0) - entry.offset)),

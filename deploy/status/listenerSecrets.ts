@@ -5,7 +5,6 @@ import {
   parseListenerProblems,
   SIDECAR_CONTRACT,
 } from "../../components/brokers/sidecarContract.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import { isPodReadyOrDone } from "../cluster/cluster.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
@@ -53,7 +52,10 @@ export async function findUnusableListenerSecrets(
 
   const findings: ListenerSecretFindings = { problems: [], warnings: [] };
   // The reason is not part of the key, because it may contain each broker's own host.
-  for (const alike of groupBy(reported, ({ listener, secret, serves }) => `${listener} ${secret} ${serves}`).values()) {
+  for (const alike of Map.groupBy(
+    reported,
+    ({ listener, secret, serves }) => `${listener} ${secret} ${serves}`,
+  ).values()) {
     const [first] = alike;
     if (first === undefined) continue;
     const { listener, secret, reason, serves } = first;

@@ -1,6 +1,5 @@
 /** Checks that the needed objects exist. Of Services, ConfigMaps and Secrets, it requests only the metadata. */
 import type { KubernetesObject } from "@kubernetes/client-node";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
 import { PLATFORM_SELECTOR } from "../cluster/network/certificates.ts";
@@ -13,10 +12,10 @@ export async function findMissingObjects(
   needed: readonly NeededObject[],
   context: StatusContext,
 ): Promise<NeededObject[]> {
-  const byKind = [...groupBy(needed, ({ kind }) => kind)].map(async ([kind, objects]) => {
+  const byKind = [...Map.groupBy(needed, ({ kind }) => kind)].map(async ([kind, objects]) => {
     const errors = new Map<string, unknown>();
     const missing = await Promise.all(
-      [...groupBy(objects, ({ namespace }) => namespace)].map(([namespace, expected]) =>
+      [...Map.groupBy(objects, ({ namespace }) => namespace)].map(([namespace, expected]) =>
         findMissingInNamespace(kind, namespace, expected, context).catch((error: unknown) => {
           errors.set(namespace, error);
           return [];

@@ -1,6 +1,5 @@
 /** Reads the expiry of the listeners' certificates that come from existing Secrets, which no Certificate object reports. */
 import type { V1Pod } from "@kubernetes/client-node";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { listTlsListeners, readServedCertificates } from "../cluster/network/servedCertificates.ts";
 import type { StatusContext } from "./context.ts";
 import type { CertificateStatus } from "./report.ts";
@@ -11,7 +10,7 @@ export async function readSecretCertificates(
   pods: readonly V1Pod[],
 ): Promise<CertificateStatus[]> {
   const { settings, kubernetes, namespace, timeoutMs, skip } = context;
-  const reads = [...groupBy(listTlsListeners(settings), ({ secret }) => secret)].map(
+  const reads = [...Map.groupBy(listTlsListeners(settings), ({ secret }) => secret)].map(
     async ([name, listeners]): Promise<CertificateStatus[]> => {
       if (name === undefined) return [];
       const perListener = listeners.map((listener) =>

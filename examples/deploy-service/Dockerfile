@@ -1,4 +1,4 @@
-FROM node:24.21.0-bookworm-slim
+FROM node:26.15.1-bookworm-slim
 ARG PULUMI_VERSION=3.280.0
 RUN apt-get update \
   && apt-get install -y --no-install-recommends ca-certificates curl git openssh-client tini \

@@ -3,6 +3,6 @@ description: Kafka beside an application that uses it
 runtime:
   name: nodejs
   options:
-    # Node.js 22.18 and later run TypeScript themselves.
+    # Node.js runs TypeScript itself.
     typescript: false
 main: index.ts

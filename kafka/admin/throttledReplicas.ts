@@ -6,7 +6,6 @@
 import { ConfigResourceTypes, ConfigSources, IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
 import type { KafkaClusterClient } from "../client/connection.ts";
 import { describeTopicConfigs } from "../client/topicConfigs.ts";
-import { groupBy } from "../values/lists.ts";
 import { pluralize, summarizeList } from "../values/messageText.ts";
 import { CatchUpTracker } from "./catchingUp.ts";
 import { type ClusterState, formatTopicPartition, type PartitionState } from "./clusterState.ts";
@@ -29,7 +28,8 @@ const listEntries = ({ partition }: PartitionPlacement, ids: readonly number[]):
   ids.map((id) => `${partition}:${id}`);
 const topicAlteration = (resourceName: string, configs: ConfigAlteration["configs"]): ConfigAlteration[] =>
   configs.length > 0 ? [{ resourceType: ConfigResourceTypes.TOPIC, resourceName, configs }] : [];
-const byTopic = <T extends PartitionPlacement>(partitions: readonly T[]) => groupBy(partitions, ({ topic }) => topic);
+const byTopic = <T extends PartitionPlacement>(partitions: readonly T[]) =>
+  Map.groupBy(partitions, ({ topic }) => topic);
 
 /** Returns the throttled replica lists that are set on each topic. */
 async function readThrottleLists(
@@ -171,8 +171,9 @@ export class ThrottledReplicaLists {
     state: ClusterState,
     moving: readonly PartitionState[],
   ): Promise<void> {
-    const nearlyInSync = groupBy(await this.#catchUp.findNearlyInSync(cluster, state, moving), ({ topic, partition }) =>
-      formatTopicPartition(topic, partition),
+    const nearlyInSync = Map.groupBy(
+      await this.#catchUp.findNearlyInSync(cluster, state, moving),
+      ({ topic, partition }) => formatTopicPartition(topic, partition),
     );
     const due = moving.flatMap((item) => {
       const released = this.#released.get(partitionKey(item)) ?? [];

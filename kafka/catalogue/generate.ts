@@ -1,5 +1,5 @@
 /**
- * Generates the catalogue of configuration keys from Kafka's jars (`npm run catalogue`). It needs Maven and JDK 17, and
+ * Generates the catalogue of configuration keys from Kafka's jars (`npm run catalogue`). It needs Maven and a JDK, and
  * access to Maven Central on the first run. The output is committed, so deployments do not need this script.
  */
 import { execFileSync } from "node:child_process";

@@ -4,6 +4,7 @@ import { FETCH_BY_NAME_APIS } from "./fetchByName.ts";
 import { SHARE_AND_STREAMS_GROUP_APIS } from "./groupApis.ts";
 import { RAW_LOG_APIS } from "./logApis.ts";
 
+const API_VERSIONS = 18;
 const ELECT_LEADERS = 43;
 const DESCRIBE_CLUSTER = 60;
 /**
@@ -34,6 +35,16 @@ export interface DescribeClusterResponse {
   readonly errorMessage: string | null;
   readonly brokers: readonly { readonly brokerId: number; readonly isFenced: boolean }[];
 }
+
+/** Succeeds if a broker is at the other end of a connection. Every broker responds to this version of ApiVersions. */
+export const pingBroker = createAPI<[], undefined>(
+  API_VERSIONS,
+  0,
+  () => Writer.create(),
+  () => undefined,
+  false,
+  false,
+);
 
 /** Elects preferred leaders (KIP-460). It needs Kafka 2.4 or later. */
 const electLeaders = createAPI<[topics: readonly ElectLeadersTopic[], timeoutMs: number], ElectLeadersResponse>(

@@ -5,43 +5,46 @@
  */
 import {
   type API,
-  type alterClientQuotasV1,
-  type alterPartitionReassignmentsV1,
-  type alterUserScramCredentialsV0,
-  type apiVersionsV4,
   Base,
   type Callback,
   type Connection,
-  type consumerGroupDescribeV0,
-  type createAclsV3,
-  type createPartitionsV3,
-  type createTopicsV7,
-  type deleteAclsV3,
-  type deleteTopicsV6,
-  type describeAclsV3,
-  type describeClientQuotasV0,
-  type describeConfigsV4,
-  type describeGroupsV5,
-  type describeLogDirsV4,
-  type describeQuorumV2,
-  type describeUserScramCredentialsV0,
-  type findCoordinatorV6,
-  type incrementalAlterConfigsV1,
-  type initProducerIdV5,
+  type ConnectionPoolEventPayload,
   kGetApi,
   kGetBootstrapConnection,
   kGetConnection,
-  type listGroupsV5,
-  type listOffsetsV9,
-  type listPartitionReassignmentsV0,
-  type metadataV12,
-  type offsetCommitV9,
-  type offsetFetchV9,
   ResponseError,
   UnsupportedApiError,
-  type unregisterBrokerV0,
-  type updateFeaturesV1,
 } from "@platformatic/kafka";
+import type {
+  alterClientQuotasV1,
+  alterPartitionReassignmentsV1,
+  alterUserScramCredentialsV0,
+  apiVersionsV4,
+  consumerGroupDescribeV0,
+  createAclsV3,
+  createPartitionsV3,
+  createTopicsV7,
+  deleteAclsV3,
+  deleteTopicsV6,
+  describeAclsV3,
+  describeClientQuotasV0,
+  describeConfigsV4,
+  describeGroupsV5,
+  describeLogDirsV4,
+  describeQuorumV2,
+  describeUserScramCredentialsV0,
+  findCoordinatorV6,
+  incrementalAlterConfigsV1,
+  initProducerIdV5,
+  listGroupsV5,
+  listOffsetsV9,
+  listPartitionReassignmentsV0,
+  metadataV12,
+  offsetCommitV9,
+  offsetFetchV9,
+  unregisterBrokerV0,
+  updateFeaturesV1,
+} from "@platformatic/kafka/apis";
 import {
   CUSTOM_KAFKA_APIS,
   type DescribeClusterResponse,
@@ -201,13 +204,13 @@ class FailoverClient extends Base {
     super({ ...kafkaClientOptions(options), retries: 0 });
     ignoreRepeatedAuthErrors(this);
     const { brokers } = options;
+    const moveOn = ({ broker: { host, port } }: ConnectionPoolEventPayload): void => {
+      if (brokers[this.#bootstrapIndex] === `${host}:${port}`)
+        this.#bootstrapIndex = (this.#bootstrapIndex + 1) % brokers.length;
+    };
+    this.on("client:broker:failed", moveOn);
     // A connection is closed when a request on it times out, so an unresponsive broker also counts as failed.
-    for (const event of ["client:broker:failed", "client:broker:disconnect"] as const) {
-      this.on(event, ({ broker: { host, port } }) => {
-        if (brokers[this.#bootstrapIndex] === `${host}:${port}`)
-          this.#bootstrapIndex = (this.#bootstrapIndex + 1) % brokers.length;
-      });
-    }
+    this.on("client:broker:disconnect", moveOn);
   }
 
   override [kGetBootstrapConnection](done: Callback<Connection>): void {

@@ -2,7 +2,6 @@
  * Looks up partition offsets by timestamp. It takes only a few requests per leader, however many partitions there are.
  */
 import { protocolErrorsCodesById } from "@platformatic/kafka";
-import { groupBy } from "../values/lists.ts";
 import { chunkBySize } from "./chunks.ts";
 import type { KafkaClusterClient, KafkaResponse } from "./connection.ts";
 import { assertNoKafkaError, TransientError } from "./retry.ts";
@@ -110,7 +109,7 @@ export async function fetchLogEndOffsets<R extends Omit<PartitionWithLeader, "le
     replica,
   }));
   const results = await Promise.allSettled(
-    [...groupBy(requests, ({ leader }) => leader).values()].map((ofBroker) =>
+    [...Map.groupBy(requests, ({ leader }) => leader).values()].map((ofBroker) =>
       listOffsets(cluster, ofBroker, LATEST_TIMESTAMP, "uncommitted", DEBUGGING_REPLICA),
     ),
   );
@@ -133,7 +132,7 @@ async function listOffsets<P extends PartitionWithLeader>(
     const leader = leaderPartitions[0]?.leader;
     if (!leader) return;
     for (const batch of chunkBySize(leaderPartitions, PARTITIONS_PER_REQUEST)) {
-      const request = [...groupBy(batch, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
+      const request = [...Map.groupBy(batch, ({ topic }) => topic)].map(([name, topicPartitions]) => ({
         name,
         partitions: topicPartitions.map(({ partition }) => ({ partitionIndex: partition, ...wanted })),
       }));
@@ -146,7 +145,7 @@ async function listOffsets<P extends PartitionWithLeader>(
         }
     }
   };
-  const byLeader = groupBy(partitions, ({ leader }) => leader && `${leader.host}:${leader.port}`);
+  const byLeader = Map.groupBy(partitions, ({ leader }) => leader && `${leader.host}:${leader.port}`);
   await Promise.all([...byLeader.values()].map(queryLeader));
   return results;
 }

@@ -6,7 +6,6 @@ import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { groupBy } from "../values/lists.ts";
 
 const UNLOCK = ["-XX:+UnlockDiagnosticVMOptions", "-XX:+UnlockExperimentalVMOptions"];
 const VALUE_TYPES: Readonly<Record<string, string>> = {
@@ -98,11 +97,11 @@ function renderNames(names: readonly string[]): string {
 
 function renderTable(javas: readonly ReturnType<typeof describeJava>[]): string {
   const entries = javas.flatMap(({ release, flags }) => [...flags].map(([name, kind]) => ({ release, name, kind })));
-  const flags = [...groupBy(entries, ({ name, kind }) => `${name} ${kind}`).values()].map((same) => ({
+  const flags = [...Map.groupBy(entries, ({ name, kind }) => `${name} ${kind}`).values()].map((same) => ({
     name: same[0]?.name ?? "",
     key: `${same.map(({ release }) => release).join()} ${same[0]?.kind}`,
   }));
-  const rows = [...groupBy(flags, ({ key }) => key)].map(
+  const rows = [...Map.groupBy(flags, ({ key }) => key)].map(
     ([key, members]) => `  "${key}": ${renderNames(members.map(({ name }) => name))},\n`,
   );
   return `/**

@@ -6,7 +6,7 @@ import { buildFolderOnce, cacheKey, type ProgressCallback, withCacheLock } from 
 import { LocalSetupError } from "../errors.ts";
 import { goVersionProblem, readGoVersion } from "../host.ts";
 import { runHostCommand } from "../run.ts";
-import { EMBEDDED_VERSIONS } from "../versions.ts";
+import { EMBEDDED_VERSIONS, MIN_GO_VERSION } from "../versions.ts";
 import { compileGoPackages } from "./goCompiler.ts";
 import { GO_BUILD_RECIPES, type GoBuildName, type GoBuildRecipe } from "./goRecipes.ts";
 import type { SourcePatch } from "./patches.ts";
@@ -92,7 +92,7 @@ function requirements(recipe: GoBuildRecipe): string[] {
 async function renderGoMod(name: string, recipe: GoBuildRecipe): Promise<string> {
   // Go only allows importing a module's internal packages from below that module's path.
   const parent = recipe.importsInternal ? recipe.module : "kafka-platform-local";
-  const lines = [`module ${parent}/${name}`, "go 1.25.0", ...requirements(recipe)];
+  const lines = [`module ${parent}/${name}`, `go ${MIN_GO_VERSION}`, ...requirements(recipe)];
   if (recipe.corrections) lines.push(`replace ${recipe.module} => ./${PATCHED_FOLDER}`);
   else if (recipe.isOlder) lines.push(`replace ${recipe.module} => ${recipe.module} v${recipe.version}`);
   if (recipe.shares) {

@@ -2,7 +2,6 @@
  * Loads the Kubernetes client for the Pulumi program on first use, because loading takes half a second and most runs
  * send no request.
  */
-import zlib from "node:zlib";
 import type { KubeConfig } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import type { KubernetesClient } from "./client.ts";
@@ -14,15 +13,10 @@ import type * as retry from "./retry.ts";
  */
 const PROGRAM_TIMEOUTS = { timeoutMs: 10_000, retryMs: 2_000, busyRetryMs: 120_000 };
 
-/**
- * Returns a client for the same API server that the stack's Kubernetes provider uses.
- * @throws Error if this version of Node.js is too old for the client. The version is checked before the import, because
- * a failed import would end the whole program.
- */
+/** Returns a client for the same API server that the stack's Kubernetes provider uses. */
 export async function loadKubernetesClient(
   kubernetes: Settings["kubernetes"],
 ): Promise<KubernetesClient & Pick<typeof retry, "ignoreStatus">> {
-  assertSupportedNodeJs();
   const [{ createKubernetesClient }, { resolveKubeconfigSource }, { ignoreStatus }] = await Promise.all([
     import("./client.ts"),
     import("./kubeconfig.ts"),
@@ -33,18 +27,11 @@ export async function loadKubernetesClient(
 
 /** Loads the client's modules in a process that has nothing else to do yet. */
 export async function preloadKubernetesClient(): Promise<void> {
-  assertSupportedNodeJs();
   await import("./client.ts");
 }
 
 /** Returns the kubeconfig that {@link loadKubernetesClient} uses. */
 export async function loadKubeconfigLazily(kubernetes: Settings["kubernetes"]): Promise<KubeConfig> {
-  assertSupportedNodeJs();
   const { resolveKubeconfigSource, loadKubeconfig } = await import("./kubeconfig.ts");
   return loadKubeconfig(resolveKubeconfigSource(kubernetes));
-}
-
-function assertSupportedNodeJs(): void {
-  if (!("createZstdDecompress" in zlib))
-    throw new Error(`Node.js ${process.versions.node} cannot load the Kubernetes client, which needs 22.19 or later`);
 }

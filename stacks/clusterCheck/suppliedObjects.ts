@@ -3,7 +3,6 @@ import type { Settings } from "../../components/settings.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import { listKubernetesObjects } from "../../components/shared/objects.ts";
 import { formatSettingPath, getAtPath, type SettingPathSegment } from "../../components/shared/settings/path.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { listRequiredReferences, type PodReference } from "./podReferences.ts";
 import { type Workload, workloadTitle } from "./workloads.ts";
@@ -26,7 +25,7 @@ export const referenceKey = ({ kind, name }: PodReference): string => `${kind}/$
 
 export function listSuppliedObjects(settings: Settings, workloads: readonly Workload[]): SuppliedObject[] {
   const known = new Set(listOwnObjectKeys(settings));
-  const specified = groupBy(
+  const specified = Map.groupBy(
     SECTIONS.flatMap((section) => listSpecifiedObjects(settings[section], [section])),
     referenceKey,
   );

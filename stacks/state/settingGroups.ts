@@ -6,7 +6,6 @@
  * every later entry. In a text, Pulumi would redact any path that contains the value of a secret.
  */
 import { shortDigest } from "../../components/shared/digest.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { AppliedSettingsByPath } from "./appliedSettings.ts";
 
 /** Smaller maps keep the format of release 0.6.0, which is easier to read in a diff. */
@@ -18,7 +17,7 @@ export type StoredSettings = AppliedSettingsByPath | Readonly<Record<string, App
 export function groupSettings(values: AppliedSettingsByPath): StoredSettings {
   const entries = Object.entries(values);
   if (entries.length <= MAX_UNGROUPED_SETTINGS) return values;
-  const groups = groupBy(entries, ([path]) => shortDigest(path).slice(0, 2));
+  const groups = Map.groupBy(entries, ([path]) => shortDigest(path).slice(0, 2));
   return Object.fromEntries([...groups].map(([key, members]) => [key, Object.fromEntries(members)]));
 }
 

@@ -5,7 +5,6 @@ import type { Acl, AclPermission } from "../../kafka/access/acl.ts";
 import { listCertificateSubjects, openCertificateGenerations } from "../../kafka/access/certificatePrincipals.ts";
 import { validPasswordGenerations } from "../../kafka/access/logins.ts";
 import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import type { Revocation } from "../plan/types.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 import { appliedUsers } from "./rules/rule.ts";
@@ -70,7 +69,7 @@ function formatByResource(acls: readonly Acl[]): string[] {
 
 /** Describes the ACLs that no ACL in `others` covers. A user can have thousands, so not every pair is compared. */
 function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
-  const byName = groupBy(others, ({ name }) => name);
+  const byName = Map.groupBy(others, ({ name }) => name);
   const prefixLengths = [
     ...new Set(others.flatMap(({ pattern, name }) => (pattern === "prefixed" ? name.length : []))),
   ];

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ensureKafkaHome } from "../../bench/tools.ts";
 import { formatJaasConfig } from "../../kafka/access/jaas.ts";
 import { formatPropertyLine, renderProperties } from "../../kafka/properties.ts";
@@ -25,12 +25,10 @@ const odd = fc.oneof(
   fc.string({ unit: fc.constantFrom(...SPECIAL), maxLength: 30 }),
   fc.constantFrom("${env:HOME}", "a;b", 'required username="x";', "//", "/*", "\\u0041", "trailing\\", " blank ", "-1"),
 );
-const samples = <T>(arbitrary: fc.Arbitrary<T>): T[] => fc.sample(arbitrary, { numRuns: RUNS, seed: SEED });
-
-describe("properties files and JAAS configs, as Java parses them", function () {
-  this.timeout(120_000);
-  const logins = samples(fc.record({ username: odd, password: odd }, { noNullPrototype: true }));
-  const entries = samples(
+const samples = <T>(arbitrary: fc.Arbitrary<T>) => fc.sample(arbitrary, { numRuns: RUNS, seed: SEED });
+const logins = await samples(fc.record({ username: odd, password: odd }, { noNullPrototype: true }));
+const entries = (
+  await samples(
     fc.array(
       fc.tuple(
         odd.filter((key) => key !== ""),
@@ -38,7 +36,11 @@ describe("properties files and JAAS configs, as Java parses them", function () {
       ),
       { maxLength: 5 },
     ),
-  ).map((pairs) => new Map(pairs));
+  )
+).map((pairs) => new Map(pairs));
+
+describe("properties files and JAAS configs, as Java parses them", function () {
+  this.timeout(120_000);
   let read: JavaParsedFile[];
 
   before(async () => {

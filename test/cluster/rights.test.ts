@@ -1,6 +1,6 @@
 /** Checks on a real broker the roles' permissions for resources other than topics, the quotas, and unusual names. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/guard.ts";
 import { createReporter } from "../../components/shared/runtime/reporter.ts";
 import { readActualAccess } from "../../components/users/job/observe.ts";
@@ -238,7 +238,10 @@ describe("ACLs and quotas on a real broker", function () {
   });
 
   it("R-USR-04 ACLs with unusual resource names reach the broker unchanged, and a second run changes nothing", async () => {
-    const [odd = []] = fc.sample(fc.uniqueArray(ODD, { minLength: 60, maxLength: 60 }), { numRuns: 1, seed: 20261130 });
+    const [odd = []] = await fc.sample(fc.uniqueArray(ODD, { minLength: 60, maxLength: 60 }), {
+      numRuns: 1,
+      seed: 20261130,
+    });
     const part = (from: number) => odd.slice(from, from + 15);
     const grants: Partial<RoleGrant>[] = [
       { topics: part(0), transactionalIds: part(15), transactionalIdPrefixes: part(30) },

@@ -13,7 +13,7 @@ import { type AccessQuery, isAccountAllowed } from "../support/cluster/accounts.
 import { CertificatePlatform, type DeliveredCertificate, USER_SECRET } from "../support/cluster/certificatePlatform.ts";
 import { readPageBlocks, readPageSettings } from "../support/pages/clientCertificates.ts";
 import { projectPath } from "../support/paths.ts";
-import { PYTHON, pythonPackage } from "../support/processes/programs.ts";
+import { installConfluentKafka, PYTHON } from "../support/processes/programs.ts";
 import { createTestCa } from "../support/security/certificates.ts";
 
 const COMPANY_SECTION = "Use your company's CA";
@@ -49,7 +49,7 @@ describe("client certificates", function () {
     );
     const [KAFKA_HOME, PYTHONPATH] = await Promise.all([
       ensureKafkaHome(join(test.folder, "kafka"), console.log),
-      pythonPackage("confluent-kafka", "2.11.1"),
+      installConfluentKafka(),
       test.platform.up(),
     ]);
     programs = { KAFKA_HOME, PYTHONPATH };

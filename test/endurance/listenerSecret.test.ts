@@ -166,7 +166,7 @@ describe("listeners with certificates from existing Secrets", function () {
 
   it("start without the Secrets, with a warning, and then serve a PKCS #1 RSA key to TLS 1.2 clients", async () => {
     const rsa = issueCorp("kafka", undefined, RSA_KEY_OPTIONS);
-    corp = { ...rsa, key: String(createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" })) };
+    corp = { ...rsa, key: createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" }) };
     external = serverCertificate(root, "kafka", [PUBLIC_HOST], undefined, RSA_KEY_OPTIONS);
     const { warnings } = await platform.up();
     assert.match(JSON.stringify(warnings), /listener \w+ of kafka-0 cannot use Secret [\w-]+: it does not exist/);

@@ -5,7 +5,6 @@ import { cpSync, existsSync, globSync, readFileSync, writeFileSync } from "node:
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { GENERATED_FOLDER } from "../../compat/modules.ts";
-import { groupBy } from "../../kafka/values/lists.ts";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { INLINED_LIBRARIES } from "../../tools/release/inline.ts";
@@ -45,7 +44,7 @@ describe("the package", function () {
 
   it("has every released path, value and type, and no others", async () => {
     const folder = folderOf("components");
-    const released = groupBy(readReleasedExports(), ({ path }) => path);
+    const released = Map.groupBy(readReleasedExports(), ({ path }) => path);
     const expected = Object.fromEntries(
       [...released].map(([path, names]) => {
         const values = names.filter(({ isValue }) => isValue).map(({ name }) => name);

@@ -25,10 +25,7 @@ function renderOverviewTable(): string {
       ["[Kafka](#kafka)", `${KAFKA_VERSION_LINES[0]} to ${KAFKA_VERSION_LINES.at(-1)}`],
       ["[Kubernetes](#kubernetes)", "1.29 or later"],
       ["[Pulumi CLI](#pulumi)", `${MIN_PULUMI_VERSION.replace(/\.0$/, "")} or later`],
-      [
-        "[Node.js](#nodejs)",
-        `${oldestNodeJs} or later in a clone of the repository, and 22.19 or later everywhere else`,
-      ],
+      ["[Node.js](#nodejs)", `${oldestNodeJs} or later`],
       ["[cert-manager](#cert-manager)", "1.15 or later"],
     ],
   );

@@ -2,11 +2,13 @@
  * Links the program's modules into a few files, because Node.js spends longer on finding, reading and compiling
  * thousands of small files than most commands spend on their work. Checkouts and the package use the same code.
  */
+
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, relative, resolve, sep } from "node:path";
 import { type BuildOptions, build, type Metafile, type Plugin, transform } from "esbuild";
 import type { BuildResult } from "../../agent/bundleCache.ts";
+import { adaptKafkaLibrary, KAFKA_LIBRARY_ALIASES } from "../../agent/kafkaLibrary.ts";
 
 /** The modules that a process can start with. `loadLinked` in deploy/load.mjs accepts only these. */
 export const ENTRY_MODULES = ["index", "cli/main", "deploy/engine/programServer"];
@@ -25,7 +27,7 @@ const COMMON_OPTIONS = {
   metafile: true,
   platform: "node",
   format: "esm",
-  target: "node20",
+  target: "node26",
   legalComments: "none",
   logLevel: "silent",
   tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } },
@@ -157,16 +159,8 @@ async function linkLibrary(root: string, contents: string): Promise<BuildResult<
     minifyWhitespace: true,
     lineLimit: 200,
     banner: { js: REQUIRE_BANNER },
-    // The default module reads its WebAssembly from a file next to itself.
-    alias: { "@platformatic/wasm-utils": "@platformatic/wasm-utils/bundled" },
-    plugins: [
-      {
-        name: "without the Kafka library's client of schema registries",
-        setup: (bundler) => {
-          bundler.onLoad({ filter: /[\\/]confluent-schema-registry\.js$/ }, () => ({ contents: "export {};" }));
-        },
-      },
-    ],
+    alias: KAFKA_LIBRARY_ALIASES,
+    plugins: [adaptKafkaLibrary],
   });
   return { made: outputFiles[0]?.text ?? "", inputs: inputFiles(root, metafile) };
 }

@@ -2,6 +2,7 @@
  * Keeps the linked form of a checkout up to date. Linked files are named after their content, appear through a rename
  * and never change. An interrupted link, or another process that links at the same time, therefore does no harm.
  */
+
 import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -13,7 +14,9 @@ import type { VariantPrefix } from "./bundle.ts";
 const KEEP_MS = 86_400_000;
 const MARK_INTERVAL_MS = 3_600_000;
 
-const LINKER_FILES = [import.meta.filename, join(import.meta.dirname, "bundle.ts")];
+const LINKER_FILES = ["cache.ts", "bundle.ts", "../../agent/kafkaLibrary.ts"].map((file) =>
+  join(import.meta.dirname, file),
+);
 
 /** The names in the cache folder that one link consists of. The first name is the folder of the modules. */
 type LinkedNames = readonly [string, ...string[]];

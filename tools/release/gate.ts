@@ -1,5 +1,4 @@
 /** Refuses a release while a test file that CI does not always run has not passed since the previous release. */
-import { groupBy } from "../../kafka/values/lists.ts";
 import { RELEASES } from "../../test/support/engine/released.ts";
 import { gitOutput, isAncestor, listAncestors } from "../testPlan/git.ts";
 import { isCleanPass, PLAN_FILE, type PlanEntry, readPlan, shortNameOf, tierOf } from "../testPlan/plan.ts";
@@ -15,7 +14,7 @@ export function assertTestedSincePreviousRelease(root: string): void {
     (previous === undefined || (isAncestor(root, previous, last.commit) && !isAncestor(root, last.commit, previous)));
   const missing = readPlan(root).filter((entry) => LONG_TIERS.includes(tierOf(entry)) && !hasPassedSince(entry));
   if (missing.length === 0) return;
-  const commands = [...groupBy(missing, tierOf)].map(
+  const commands = [...Map.groupBy(missing, tierOf)].map(
     ([tier, entries]) => `  npm run test:${tier} -- ${entries.map(shortNameOf).join(" ")}`,
   );
   const since = previous === undefined ? "" : ` since the release ${previous}`;

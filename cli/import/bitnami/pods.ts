@@ -1,6 +1,5 @@
 /** Converts what the values add to the pods, and where they place them, to `additions` and `scheduling`. */
 import { getAtPath } from "../../../components/shared/settings/path.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { importSpreading, type NodeLabels, readRequiredLabels } from "../affinity.ts";
 import type { FieldReader } from "../fields.ts";
 import { convertPlacement, type NodeSetPlacement } from "../placement.ts";
@@ -104,7 +103,7 @@ const nameOf = ({ value }: OptionalSetting): string => {
 
 /** Removes the settings that work only with Helm or with Bitnami's images, and adds a note for each reason. */
 export function withoutChartDependencies(settings: readonly OptionalSetting[], notes: string[]): OptionalSetting[] {
-  const byReason = groupBy(settings, describeChartDependency);
+  const byReason = Map.groupBy(settings, describeChartDependency);
   for (const [reason, skipped] of byReason)
     if (reason !== undefined) notes.push(`${[...new Set(skipped.map(({ source }) => source))].join(", ")}: ${reason}`);
   return byReason.get(undefined) ?? [];

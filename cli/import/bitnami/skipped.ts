@@ -1,5 +1,4 @@
 /** Explains which values are not imported, and which stack settings replace them. Only keys are printed, never values. */
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { FieldReader } from "../fields.ts";
 import { SKIP_REASONS } from "../skipReasons.ts";
 import { type Chart, TEMPLATE_REASON } from "./chart.ts";
@@ -121,7 +120,7 @@ export function describeSkippedValues(chart: Chart): string[] {
     // A key that this chart does not have has no default, and its author probably expected an effect.
     .filter((field) => (isChartKey(chart, field.path) ? !hasChartDefault(field) : !field.isEmpty))
     .map((field) => explain(chart, field));
-  return [...groupBy(skipped, ({ why }) => why)].map(
+  return [...Map.groupBy(skipped, ({ why }) => why)].map(
     ([why, entries]) => `${[...new Set(entries.map(({ key }) => key))].join(", ")}: ${why}`,
   );
 }

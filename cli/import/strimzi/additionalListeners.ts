@@ -1,7 +1,6 @@
 /** Converts Strimzi listeners to entries of `listeners.additional`, or to `externalAccess` if they use Routes. */
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
 import { CONNECTION_LIMIT_PROPERTY_KEYS } from "../../../kafka/security/listenerOptions.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { importAdditionalListeners, type SourceListener } from "../additionalListeners.ts";
 import type { FieldReader } from "../fields.ts";
 import { SKIP_REASONS } from "../skipReasons.ts";
@@ -157,7 +156,7 @@ function describeUnreadFields({ label, fields }: StrimziListener): string[] {
     .filter((path) => (path[0] === "networkPolicyPeers" && path.length > 1) || !isEmptyAt(fields, path))
     .map((path) => explain(path.join(".")));
   fields.markAsRead();
-  return [...groupBy(skipped, ({ why }) => why)].map(
+  return [...Map.groupBy(skipped, ({ why }) => why)].map(
     ([why, entries]) => `${[...new Set(entries.map(({ key }) => key))].join(", ")} of ${label}: ${why}`,
   );
 }

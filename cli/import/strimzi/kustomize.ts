@@ -5,7 +5,6 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, posix, resolve, sep } from "node:path";
 import { getAtPath, isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
 import { KUSTOMIZATION_FILES, readYamlDocuments, realPath } from "../yamlFiles.ts";
@@ -108,7 +107,7 @@ export function checkKustomizations(files: readonly ManifestFile[], hasKafka: bo
     if (built.has(id) && unread.length > 0)
       throw refusal(path, `${summarizeList(unread)} in its resources, expected only files of the input`, roots());
   }
-  const filesBelow = groupBy(
+  const filesBelow = Map.groupBy(
     strimziFiles.flatMap((id) => [...reachableFrom([id], (path) => [dirname(path)])].map((folder) => ({ folder, id }))),
     ({ folder }) => folder,
   );
@@ -186,7 +185,7 @@ function groupLinksByChild(
   all: ReadonlyMap<string, Kustomization>,
 ): ReadonlyMap<string, readonly { parent: string }[]> {
   const links = [...all].flatMap(([parent, { listed }]) => listed.map((child) => ({ parent, child })));
-  return groupBy(links, ({ child }) => child);
+  return Map.groupBy(links, ({ child }) => child);
 }
 
 function toKustomization(path: string, fields: JsonObject, files: ReadonlyMap<string, ManifestFile>): Kustomization {

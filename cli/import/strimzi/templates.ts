@@ -3,7 +3,6 @@
 import { posix } from "node:path";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { importSpreading } from "../affinity.ts";
 import { withoutPlaceholders } from "../brokerProperties.ts";
 import type { FieldReader } from "../fields.ts";
@@ -45,7 +44,7 @@ export function convertStrimziTemplates(
   const mergeSections = (name: "pod" | "kafkaContainer", read: typeof readPodSection) => {
     const all = nodeSets.map(({ pool, isBroker }) => ({ isBroker, section: findTemplateSection(kafka, pool, name) }));
     // A section that many pools inherit is read once for brokers and once for controllers.
-    const distinct = [...groupBy(all, ({ isBroker, section }) => `${isBroker} ${section.owner}`).values()];
+    const distinct = [...Map.groupBy(all, ({ isBroker, section }) => `${isBroker} ${section.owner}`).values()];
     return mergePodSettings(
       distinct
         .flatMap((sets) => sets.slice(0, 1))

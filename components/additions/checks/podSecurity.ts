@@ -2,7 +2,6 @@
  * Checks additions against the Pod Security Standards. The API server accepts a workload that violates them, but rejects
  * all of its pods. The controls follow k8s.io/pod-security-admission for Kubernetes 1.37.
  */
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { getAtPath, isJsonObject, type JsonObject, type SettingPathSegment } from "../../shared/settings/path.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 import { type ContainerNamespace, keepsDropAll } from "../containers.ts";
@@ -167,7 +166,7 @@ export function findPodSecurityViolations(app: string, additions: PodAdditions, 
     ...podViolations(additions),
     ...listAddedContainers(additions).flatMap(([path, container]) => containerViolations(container, path)),
   ].filter(({ forbiddenBy }) => level === "restricted" || forbiddenBy === "baseline");
-  const byPath = groupBy(violations, ({ path }) => additionPath(app, path));
+  const byPath = Map.groupBy(violations, ({ path }) => additionPath(app, path));
   // If both standards forbid a value, the last violation describes the stricter one, and the first decides the remedy.
   return [...byPath].flatMap(([path, [first, second]]) => {
     if (first === undefined) return [];

@@ -11,6 +11,7 @@ import {
   type KafkaClusterClientOptions,
   kafkaClientOptions,
 } from "../../../kafka/client/connection.ts";
+import { updateLeaders } from "../../../kafka/client/consumerLeaders.ts";
 import type { CompressionCodec } from "../../../kafka/compressions.ts";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { LatencyHistogram } from "./latencies.ts";
@@ -223,6 +224,7 @@ async function consumeRecords(task: BenchmarkThreadTask): Promise<Omit<Benchmark
       maxWaitTime: 200,
     });
     end = nanosSince(begin);
+    if (responses.length === 0) await updateLeaders(consumer, topic, positions);
     for (const { partitionIndex, records: batches } of responses.flatMap((response) => response.partitions)) {
       const position = ledPositions.find(({ partition }) => partition === partitionIndex);
       for (const batch of position && batches ? batches : []) {

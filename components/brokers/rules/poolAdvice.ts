@@ -2,7 +2,6 @@
 
 import { type BrokerIdsView, countBrokers, hasPools } from "../../../kafka/brokers/ids.ts";
 import { type BrokerPool, listBrokerPools } from "../../../kafka/brokers/pools.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import type { Settings } from "../../settings.ts";
 import { getAtPath } from "../../shared/settings/path.ts";
@@ -24,7 +23,7 @@ export function sectionThatSets(
  */
 export function poolsBySection(settings: Settings, ...keys: readonly string[]): BrokerPool[] {
   const pools = listBrokerPools(settings).filter(({ replicas }) => replicas > 0);
-  return [...groupBy(pools, (pool) => sectionThatSets(settings, pool, keys))].flatMap(([path, [first]]) =>
+  return [...Map.groupBy(pools, (pool) => sectionThatSets(settings, pool, keys))].flatMap(([path, [first]]) =>
     first ? [{ ...first, path }] : [],
   );
 }

@@ -1,7 +1,7 @@
 /** Rules for pools that are pinned to a zone. */
 
 import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
-import { groupBy, sum } from "../../../kafka/values/lists.ts";
+import { sum } from "../../../kafka/values/lists.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule, sizeInBytes } from "../../rule.ts";
@@ -18,7 +18,7 @@ const MIN_CAPACITY_FRACTION = 0.9;
 function listZoneCapacities(settings: Settings): { zone: string; bytes: number }[] {
   const pools = listBrokerSets(settings).filter(({ replicas }) => replicas > 0);
   if (!settings.rackAwareness.enabled || pools.some(({ zone }) => zone === undefined)) return [];
-  return [...groupBy(pools, ({ zone = "" }) => zone)]
+  return [...Map.groupBy(pools, ({ zone = "" }) => zone)]
     .map(([zone, inZone]) => ({
       zone,
       bytes: sum(inZone.map(({ replicas, storage }) => replicas * sizeInBytes(storage.data))),

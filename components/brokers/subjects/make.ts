@@ -1,6 +1,6 @@
 /**
  * Builds the jars that brokers load for token authentication. Run it with `node components/brokers/subjects/make.ts`.
- * It needs Maven, JDK 17 and, on the first run, access to Maven Central. The jars are committed, so deploying needs
+ * It needs Maven, JDK 25 and, on the first run, access to Maven Central. The jars are committed, so deploying needs
  * none of these. An optional argument gives another folder for the jars.
  */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";

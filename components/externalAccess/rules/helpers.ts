@@ -1,6 +1,5 @@
 /** Helpers for the rules of external access. */
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { formatSettingPath, type SettingPathSegment } from "../../shared/settings/path.ts";
@@ -37,7 +36,7 @@ export function setTextRemedy(path: readonly SettingPathSegment[], text: string)
 
 /** Keeps one finding for a setting that applies to several Services. */
 export const firstPerPath = (findings: readonly RuleFinding[]): RuleFinding[] =>
-  [...groupBy(findings, ({ path }) => path).values()].flatMap((group) => group.slice(0, 1));
+  [...Map.groupBy(findings, ({ path }) => path).values()].flatMap((group) => group.slice(0, 1));
 
 /** An item of one listener that an earlier listener has too. */
 export interface ListenerRepeat<Item> {

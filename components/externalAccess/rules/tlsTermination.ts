@@ -1,7 +1,6 @@
 /** Finds the annotations that make a load balancer end the TLS connections of a listener. */
 import { additionalListenerPortName, listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { listBrokerIds } from "../../../kafka/brokers/ids.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
@@ -36,7 +35,7 @@ export function tlsTerminationFindings(listener: ExternalListener, settings: Set
     expected: "a load balancer that passes TLS on to the brokers",
     remedy: needsCertificates || toEncryptAgain === undefined ? remove : `${remove}, or add ${toEncryptAgain}`,
   });
-  const services = groupBy(listServiceAnnotations(listener, listBrokerIds(settings)), ({ service }) => service);
+  const services = Map.groupBy(listServiceAnnotations(listener, listBrokerIds(settings)), ({ service }) => service);
   const findings = [...services.values()].flatMap((annotations) => {
     const values = Object.fromEntries(annotations.map(({ key, value }) => [key, value]));
     return listServicePorts(listener)

@@ -15,7 +15,6 @@ import {
   type PartitionWithLeader,
   partitionsFromMetadata,
 } from "../../../kafka/client/offsets.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 import { pollClusterMetrics } from "../../monitoring/job/observe.ts";
@@ -54,7 +53,7 @@ export async function runConsumerGroupAction(
 async function listGroupLags(cluster: KafkaClusterClient): Promise<ConsumerGroupLag[]> {
   const { groups, ends, topics: existing } = await pollClusterMetrics(cluster);
   return groups.map(({ id, state, members = 0, committed }) => {
-    const byTopic = groupBy(committed, ({ topic }) => topic);
+    const byTopic = Map.groupBy(committed, ({ topic }) => topic);
     const topics = [...byTopic]
       .filter(([topic]) => existing.has(topic))
       .map(([topic, partitions]) => {

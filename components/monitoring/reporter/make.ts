@@ -1,6 +1,6 @@
 /**
  * Builds reporter.jar, which exposes Kafka's metrics to Prometheus. Run `node components/monitoring/reporter/make.ts`.
- * It needs Maven and JDK 17, and access to Maven Central on the first run. The jar is committed, so none of these is
+ * It needs Maven and JDK 25, and access to Maven Central on the first run. The jar is committed, so none of these is
  * needed to deploy. An optional argument gives another folder for the jar.
  */
 import { createHash } from "node:crypto";

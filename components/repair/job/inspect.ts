@@ -1,5 +1,4 @@
 /** Finds out what one listed object needs. It only reads, and sends dry runs. */
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { ordinalOfPod, statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import { FIELD_MANAGER_ANNOTATION, FIELD_MANAGER_PREFIX, findPulumiManager } from "../../shared/api/fieldManager.ts";
@@ -131,7 +130,7 @@ const listFields = (changes: readonly Change[]): string[] =>
 
 /** @param describe receives the name of another manager and the fields that it has changed */
 const warnByManager = (changes: readonly Change[], describe: (manager: string, fields: string) => string): Finding[] =>
-  [...groupBy(changes, ({ manager = "an unknown client" }) => manager)].map(([manager, own]) => ({
+  [...Map.groupBy(changes, ({ manager = "an unknown client" }) => manager)].map(([manager, own]) => ({
     type: "warning",
     message: describe(manager, listFields(own).join(", ")),
   }));

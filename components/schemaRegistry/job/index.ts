@@ -67,7 +67,7 @@ export const registryProxyCommand = defineJsonCommand<RegistryProxyCommandInput>
     const server = createRegistryProxy({ upstream: new URL(upstream), prefix, key }).listen(port);
     await once(server, "listening");
     out.line(`listening on port ${port}`);
-    await once(process, "SIGTERM");
+    await new Promise((resolve) => process.once("SIGTERM", resolve));
     server.close();
     await once(server, "close");
     return AGENT_EXIT_CODES.ok;

@@ -1,5 +1,5 @@
 /** Shortens a list of problems for people, because a generated stack file repeats one mistake in thousands of topics. */
-import { groupBy, sum } from "../../../kafka/values/lists.ts";
+import { sum } from "../../../kafka/values/lists.ts";
 
 /** The problems that a report leaves out, because they are like the problem that has this field. */
 export interface OmittedProblems {
@@ -34,7 +34,7 @@ export function omitSimilarProblems<Problem extends GroupableProblem>(problems: 
   let candidates = problems.map((problem, index) => ({ problem, index }));
   const kept: (Problem | undefined)[] = [...problems];
   for (const { keyOf, limit, shown } of GROUPINGS) {
-    const groups = groupBy(
+    const groups = Map.groupBy(
       candidates,
       ({ problem }) => `${problem.severity ?? "error"} ${problem.rule} ${keyOf(problem)}`,
     );

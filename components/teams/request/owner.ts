@@ -3,7 +3,6 @@
  * names in `names`. An individual name wins over a prefix, so that a topic can move between teams although Kafka cannot
  * rename it.
  */
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { memoize } from "../../shared/memoize.ts";
 
 /** The most that a team may use. A field that is omitted has no limit. */
@@ -80,7 +79,7 @@ function indexTeamsBy(
   teams: readonly Team[],
   keysOf: (team: Team) => readonly string[],
 ): (key: string, team: Team) => boolean {
-  const claims = groupBy(
+  const claims = Map.groupBy(
     teams.flatMap((team) => [...new Set(keysOf(team))].map((key) => ({ key, owner: team.name }))),
     ({ key }) => key,
   );

@@ -6,7 +6,6 @@
 import { baseUsername, passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import { USER_NAME_PATTERN } from "../../../kafka/access/userFile.ts";
 import { TRUST_STORE_PASSWORD_KEY } from "../../../kafka/security/tls.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { memoize } from "../../shared/memoize.ts";
 import { teamUserName } from "./items.ts";
 import { teamOwnsPrefix } from "./owner.ts";
@@ -24,7 +23,7 @@ const NAME_FORMAT = "a name of a-z A-Z 0-9 _ - with a letter or digit at both en
 const [RESERVED_NAME = ""] = TRUST_STORE_PASSWORD_KEY.split(".");
 
 const groupUsersByAccount = memoize((users: Readonly<Record<string, RequestedUser>>) =>
-  groupBy(
+  Map.groupBy(
     Object.keys(users).filter((name) => users[name]?.state !== "absent"),
     (name) => users[name]?.account,
   ),

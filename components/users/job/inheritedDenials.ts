@@ -10,7 +10,6 @@ import { platformCertificateUser } from "../../../kafka/access/certificatePrinci
 import { findManualDenyAcls } from "../../../kafka/access/denials.ts";
 import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 
 /** The part of the cluster's state that shows who has access, by login. */
 interface Access {
@@ -24,7 +23,7 @@ export function createDenialInheritance({
   credentials,
 }: Access): (user: UserSpec) => ReadonlyMap<string, readonly Acl[]> {
   // A deployment can replace a generation in one step, so the declaration may no longer list the old certificate.
-  const certificates = groupBy(acls.keys(), platformCertificateUser);
+  const certificates = Map.groupBy(acls.keys(), platformCertificateUser);
   const hasAccess = (login: string): boolean =>
     credentials.get(login) === "open" || (acls.get(login) ?? []).some(({ permission }) => permission === "allow");
   return ({ name, logins, accounts = [] }) => {

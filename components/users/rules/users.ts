@@ -11,7 +11,6 @@ import { ANY_CLIENT_ID, USER_NAME_PATTERN } from "../../../kafka/access/userFile
 import { metadataVersionLevel } from "../../../kafka/features.ts";
 import { usesSasl } from "../../../kafka/security/modes.ts";
 import { formatRotationState } from "../../../kafka/security/rotation.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
 import {
@@ -93,7 +92,7 @@ function indexByDashPrefix<T>(items: readonly T[], getName: (item: T) => string)
       thing: item,
     })),
   );
-  const groups = [...groupBy(all, ({ beginning }) => beginning)];
+  const groups = [...Map.groupBy(all, ({ beginning }) => beginning)];
   return new Map(groups.map(([beginning, group]) => [beginning, group.map(({ thing: item }) => item)]));
 }
 

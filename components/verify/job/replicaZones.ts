@@ -4,7 +4,6 @@ import { VERIFY_TOPIC } from "../../../kafka/access/platformUsers.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { MIN_ISR_KEY } from "../../../kafka/properties.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { BrokerZones, ReplicaZoneReport, TopicSample } from "../zoneReport.ts";
 
 const EXAMPLES = 3;
@@ -27,7 +26,7 @@ export async function readReplicaZones(
   const exposed = topics
     .filter(hasSpare)
     .flatMap((topic) => findVitalZones(topic, zones).map((zone) => ({ zone, name: topic.name })));
-  const byZone = [...groupBy(exposed, ({ zone }) => zone)];
+  const byZone = [...Map.groupBy(exposed, ({ zone }) => zone)];
   return {
     racks,
     topics: topics.length,
@@ -60,7 +59,7 @@ async function readTopics(cluster: KafkaClusterClient): Promise<TopicReplicas[]>
 function findVitalZones({ partitions, minIsr }: TopicReplicas, zones: BrokerZones): string[] {
   const vital = new Set<string>();
   for (const replicas of partitions) {
-    for (const [zone, inZone] of groupBy(replicas, (id) => zones[id])) {
+    for (const [zone, inZone] of Map.groupBy(replicas, (id) => zones[id])) {
       if (zone !== undefined && replicas.length - inZone.length < minIsr) vital.add(zone);
     }
   }

@@ -3,7 +3,7 @@
  * leaders. This tests what an exactly-once application needs, without joining a group and waiting for a rebalance.
  */
 import { randomUUID } from "node:crypto";
-import { Consumer, FetchIsolationLevels, type KafkaRecord, type RecordsBatch } from "@platformatic/kafka";
+import { Consumer, FetchIsolationLevels, type KafkaRecord, Producer, type RecordsBatch } from "@platformatic/kafka";
 import { VERIFY_CONSUMER_GROUP } from "../../../kafka/access/platformUsers.ts";
 import {
   ignoreRepeatedAuthErrors,
@@ -11,13 +11,14 @@ import {
   type KafkaClusterClientOptions,
   kafkaClientOptions,
 } from "../../../kafka/client/connection.ts";
+import { updateLeaders } from "../../../kafka/client/consumerLeaders.ts";
 import {
   describeErrorCode,
   type RetryOptions,
   retryUntilDeadline,
   TransientError,
 } from "../../../kafka/client/retry.ts";
-import { TransactionalProducer } from "../../../kafka/client/transactions.ts";
+import { TRANSACTION_API_VERSIONS } from "../../../kafka/client/transactions.ts";
 
 export interface RoundTripResult {
   readonly wrote: number;
@@ -39,7 +40,7 @@ const FETCH_BYTES = 1 << 20;
 /** Tracks the next offset to fetch from a partition, and the records of this run that have not been read yet. */
 interface PartitionCursor {
   readonly partition: number;
-  readonly leader: number;
+  leader: number;
   next: bigint;
   readonly missing: number[];
 }
@@ -89,9 +90,10 @@ async function produce(
   sequences: readonly number[][],
   leaders: readonly number[],
 ): Promise<PartitionCursor[]> {
-  const producer = new TransactionalProducer({
+  const producer = new Producer({
     ...kafkaClientOptions(options),
     clientId: CLIENT_ID,
+    apiVersions: TRANSACTION_API_VERSIONS,
     idempotent: true,
     transactionalId: `${VERIFY_CONSUMER_GROUP}-${runId}`,
     retries: 10,
@@ -133,6 +135,7 @@ async function readBack(
   consumer.topics.trackAll(topic);
   try {
     await retryUntilDeadline(`records on ${topic}`, retry, async () => {
+      await updateLeaders(consumer, topic, positions);
       const waiting = positions.filter((position) => position.missing.length > 0);
       for (const leader of new Set(waiting.map((position) => position.leader))) {
         const cursors = waiting.filter((position) => position.leader === leader);

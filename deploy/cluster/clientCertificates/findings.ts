@@ -4,7 +4,6 @@ import { CERTIFICATE_DELIVERY_NAME } from "../../../components/clientCertificate
 import type { Settings } from "../../../components/settings.ts";
 import { listTrustedClientCas } from "../../../kafka/security/clientCertificateAuth.ts";
 import { splitPemCertificates } from "../../../kafka/security/trustStore.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { DAY_MS } from "../../../kafka/values/units.ts";
 import type { CertificateCopy } from "./copies.ts";
@@ -28,7 +27,7 @@ export function describeCertificateCopies(
   copies: readonly CertificateCopy[],
   { kubectl, command }: CertificateCommands,
 ): { readonly problems: CertificateFinding[]; readonly warnings: CertificateFinding[] } {
-  const byState = groupBy(copies, ({ state }) => state);
+  const byState = Map.groupBy(copies, ({ state }) => state);
   const finding = (state: CertificateCopy["state"], message: (secrets: string) => string, remedy: string) => {
     const names = (byState.get(state) ?? []).map(({ namespace, secret }) => `${namespace}/${secret}`);
     if (names.length === 0) return [];

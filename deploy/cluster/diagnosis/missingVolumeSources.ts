@@ -1,6 +1,5 @@
 /** Explains pods that cannot mount a Secret or a ConfigMap. Their status shows no cause, so it is read from events. */
 import type { CoreV1Event, V1Pod } from "@kubernetes/client-node";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { findRemediesForError } from "../../engine/remedies.ts";
 
 type Pod = Pick<V1Pod, "metadata" | "status">;
@@ -24,7 +23,7 @@ const isWaitingForVolumes = ({ status }: Pod): boolean =>
 
 /** Returns one line for each missing object or key, however many pods of an app need it. */
 export async function describeMissingVolumeSources(core: EventReader, pods: readonly Pod[]): Promise<string[]> {
-  const waiting = groupBy(pods.filter(isWaitingForVolumes), ({ metadata }) => metadata?.namespace ?? "");
+  const waiting = Map.groupBy(pods.filter(isWaitingForVolumes), ({ metadata }) => metadata?.namespace ?? "");
   const lists = [...waiting].map(async ([namespace, podsOfNamespace]) => {
     const appByUid = new Map(podsOfNamespace.map(({ metadata }) => [metadata?.uid, metadata?.labels?.["app"]]));
     const { items } = await core.listNamespacedEvent({ namespace, fieldSelector: "reason=FailedMount" });

@@ -2,7 +2,8 @@
 import type { Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { KubeConfig, V1Pod } from "@kubernetes/client-node";
-import { apiVersionsV3, Connection } from "@platformatic/kafka";
+import { Connection } from "@platformatic/kafka";
+import { pingBroker } from "../../../kafka/client/apis.ts";
 import { describeError, isTransientError, TransientError } from "../../../kafka/client/retry.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
 import { isPodReadyOrDone } from "../cluster.ts";
@@ -121,7 +122,7 @@ export class BrokerConnections {
       const localPort = await serveOnce(tunnel, ({ remotePort }) => remotePort === ownPort());
       await connection.connect(LOOPBACK, localPort);
       // Without a login, only a response shows that a broker is at the other end.
-      if (!sasl) await apiVersionsV3.api.async(connection, CLIENT_ID, "1");
+      if (!sasl) await pingBroker.async(connection);
       return connection;
     };
     let timer: NodeJS.Timeout | undefined;

@@ -5,7 +5,6 @@
 import { isIP } from "node:net";
 import type { Settings } from "../../../components/settings.ts";
 import type { VerifyCheckResult } from "../../../components/verify/job/results.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { getErrorMessage, pluralize } from "../../../kafka/values/messageText.ts";
 import type { KubernetesClient } from "../../../stacks/apiServer/client.ts";
 import { ignoreStatus } from "../../../stacks/apiServer/retry.ts";
@@ -46,7 +45,7 @@ function judgeCertificates(served: readonly ServedCertificate[], listener: TlsLi
   if (served.length === 0) return { state: "skip", detail: "no ready broker has this listener" };
   const inaccessible = served.filter((entry) => "error" in entry && isAccessError(entry.error));
   const reached = served.filter((entry) => !inaccessible.includes(entry));
-  const problems = [...groupBy(reached, (entry) => findProblem(entry, listener))].flatMap(([problem, alike]) =>
+  const problems = [...Map.groupBy(reached, (entry) => findProblem(entry, listener))].flatMap(([problem, alike]) =>
     problem === undefined ? [] : [`${alike.map(({ pod }) => pod).join(", ")}: ${problem}`],
   );
   if (problems.length > 0) return { state: "FAIL", detail: problems.join("; ") };

@@ -14,7 +14,6 @@ import {
 import type { Settings } from "../../../components/settings.ts";
 import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { listBrokerPods } from "../../../kafka/brokers/ids.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 
 export type ServiceReader = Pick<CoreV1Api, "listNamespacedService" | "listNamespacedEvent">;
@@ -173,7 +172,7 @@ export function describePendingLoadBalancers({
       : "read the log of the cluster's controller for load balancers";
     return `${events}. If this lasts, ${remedy}.`;
   };
-  return [...groupBy(pending, explain)].map(([cause, entries]) => {
+  return [...Map.groupBy(pending, explain)].map(([cause, entries]) => {
     const services = entries.map(({ service }) => service).join(", ");
     return `No load balancer address for Service ${services} in namespace ${namespace}: ${cause}`;
   });

@@ -1,6 +1,5 @@
 /** Formats the result of `verify` for a terminal. */
 import { indentDetail } from "../../../components/verify/job/results.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { type Colors, NO_COLORS } from "../../colors.ts";
 import type { Verification } from "../verify.ts";
@@ -34,7 +33,7 @@ export function formatVerification(
     (warning) => !pods.includes(/^Container \S+ of pod \S+\/(\S+) /.exec(warning)?.[1] ?? ""),
   );
   const remaining = checks.filter((check) => !printed.includes(check));
-  const byCause = groupBy(
+  const byCause = Map.groupBy(
     remaining.filter(({ state }) => state === "FAIL"),
     ({ detail }) => detail,
   );

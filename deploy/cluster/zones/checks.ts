@@ -7,7 +7,6 @@ import type { Settings } from "../../../components/settings.ts";
 import type { UntimedCheckResult } from "../../../components/verify/job/results.ts";
 import type { BrokerZones, ReplicaZoneOutcome, TopicSample } from "../../../components/verify/zoneReport.ts";
 import { majoritySize } from "../../../kafka/quorum.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { podOfBrokerId } from "../brokerPods.ts";
 import { brokerZonesOf, type PlacedNodeSet, type PlacedPod, type PodZones } from "./podZones.ts";
@@ -63,7 +62,7 @@ function describeSets(sets: readonly PlacedNodeSet[], allZones: readonly string[
     return [result("zones", "zones", "ok", `all pods are in ${allZones.join()}`)];
   const used = sets.filter(({ replicas, pods }) => replicas + pods.length > 0);
   return used.map(({ name, path, pods }) => {
-    const byZone = groupBy(pods, ({ zone }) => zone);
+    const byZone = Map.groupBy(pods, ({ zone }) => zone);
     const groups = [...zonesOf(pods), undefined].flatMap((zone) => {
       const inZone = byZone.get(zone);
       return inZone ? [`${zone ?? "no zone"} (${formatNames(inZone)})`] : [];

@@ -1,5 +1,4 @@
 /** Formats the last lines of a failed deployment, which show what became of its planned revocations and losses. */
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { type Colors, NO_COLORS } from "../../colors.ts";
 import type { PlannedOutcome } from "./types.ts";
 
@@ -23,7 +22,7 @@ function formatGroup(group: readonly PlannedOutcome[], colors: Colors): string[]
 /** Returns no lines if the plan had no revocation and no loss. The lists are never shortened. */
 export function formatPlannedOutcomes(outcomes: readonly PlannedOutcome[], colors: Colors = NO_COLORS): string[] {
   return SECTIONS.flatMap(({ kind, title }) => {
-    const groups = groupBy(
+    const groups = Map.groupBy(
       outcomes.filter((each) => each.kind === kind),
       ({ outcome, note = "" }) => `${outcome} ${note}`,
     );

@@ -4,7 +4,6 @@ import { ZONE_LABEL } from "../../../components/brokers/start/zone.ts";
 import { controllerScheduling } from "../../../components/nodePlacement.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { listBrokerPools } from "../../../kafka/brokers/pools.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { NodeFacts } from "../facts.ts";
 import type { Placement } from "../placements.ts";
 import { parseQuantity, sumPodRequests } from "../quantities.ts";
@@ -29,7 +28,7 @@ export async function readNodes(
     .join();
   const { items } = await core.listNode({ labelSelector, ...(placements.length === 0 && { limit: NODE_SAMPLE_SIZE }) });
   const zones = placements.some(({ zones, pool, hasOwnNodes }) => zones > 1 || hasOwnNodes || pool?.name !== undefined)
-    ? [...groupBy(items, ({ metadata }) => metadata?.labels?.[ZONE_LABEL]).values()]
+    ? [...Map.groupBy(items, ({ metadata }) => metadata?.labels?.[ZONE_LABEL]).values()]
     : [];
   const inspected = new Set(zones.filter(({ length }) => length <= MAX_INSPECTED_NODES_PER_ZONE).flat());
 

@@ -8,7 +8,6 @@ import type { Settings } from "../../../components/settings.ts";
 import { AUTOPILOT_ANTI_AFFINITY_CPU } from "../../../components/shared/pod.ts";
 import type { ApiJson } from "../../../components/shared/runtime/apiObjects.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { DryRunFacts } from "../facts.ts";
 import { parseQuantity } from "../quantities.ts";
@@ -44,7 +43,7 @@ export function admissionProblems(input: ClusterRuleInput): ClusterProblem[] {
     .filter((refusal) => isRelevant(refusal, input))
     .map((refusal) => ({ ...refusal, doubt: findDoubt(refusal, input), ...findRemedy(refusal, input.settings) }));
   // One policy usually refuses many workloads, so each known cause and each distinct message is reported once.
-  const groups = groupBy(findings, ({ cause, message, doubt, remedy }) =>
+  const groups = Map.groupBy(findings, ({ cause, message, doubt, remedy }) =>
     [cause === "other" ? shortenMessage(message) : cause, doubt, remedy].join(),
   );
   const refusals = [...groups.values()].flatMap((group) =>

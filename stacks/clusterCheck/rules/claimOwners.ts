@@ -4,7 +4,6 @@
  * missing or unreadable.
  */
 import type { Labels } from "../../../components/shared/labels.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { ClaimTemplate } from "../needs.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
@@ -20,7 +19,7 @@ export function claimOwnerProblems({ settings, before, needs, facts }: ClusterRu
       return owner === undefined ? [] : [{ name, owner, path }];
     }),
   );
-  return [...groupBy(foreignClaims, ({ owner }) => owner)].map(([owner, claims]): ClusterProblem => {
+  return [...Map.groupBy(foreignClaims, ({ owner }) => owner)].map(([owner, claims]): ClusterProblem => {
     const names = claims.map(({ name }) => name);
     const storagePath = claims[0]?.path ?? "";
     const deletion = `if that installation is gone and you no longer need its data, run \`kubectl -n ${settings.namespace.name} delete pvc ${names.join(" ")}\``;

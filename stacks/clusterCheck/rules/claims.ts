@@ -1,7 +1,7 @@
 /** Checks that the namespace's quotas and the cluster's policies admit the claims that the StatefulSets will create or expand. */
 import { isDeepStrictEqual } from "node:util";
 import { filterByKind } from "../../../components/shared/objects.ts";
-import { groupBy, sum } from "../../../kafka/values/lists.ts";
+import { sum } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { componentSpecsForSettings } from "../../contents.ts";
@@ -30,7 +30,7 @@ export function claimProblems(input: ClusterRuleInput): ClusterProblem[] {
   });
   return [
     ...exceeded.flatMap(({ problems }) => problems),
-    ...[...groupBy(refused, ({ refusal = "" }) => shortenMessage(refusal))].map(([message, group]) =>
+    ...[...Map.groupBy(refused, ({ refusal = "" }) => shortenMessage(refusal))].map(([message, group]) =>
       refusalProblem(message, group, input),
     ),
   ];

@@ -1,7 +1,6 @@
 /** Reports the rights that the deployer lacks, grouped by the setting that would make them unnecessary. */
 import type { Settings } from "../../../components/settings.ts";
 import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SkippedCheck } from "../facts.ts";
 import { type Access, escalationRights, listRequiredRights, type Right, rightKey } from "../rights.ts";
 import { zonesOfNodes } from "./eligibleNodes.ts";
@@ -51,7 +50,7 @@ export function permissionProblems(input: ClusterRuleInput): ClusterProblem[] {
   );
   const commonCause = areOnlyForRepair(denied, input.settings) ? REPAIR_CAUSE : undefined;
   const missing = denied.map((right) => ({ right, ...(commonCause ?? findCause(right, input)) }));
-  return [...groupBy(missing, ({ path }) => path)].map(([path, entries]) => {
+  return [...Map.groupBy(missing, ({ path }) => path)].map(([path, entries]) => {
     const rights = entries.map(({ right }) => right);
     const { subject = "", alternative } = entries[0] ?? {};
     const isNeededNow = rights.some(({ purpose }) => purpose !== "remove");
@@ -142,10 +141,10 @@ const createsNamespace = ({ namespace, clients }: Settings, name: string): boole
 
 /** Formats rights as in `get/create secrets, services; get nodes`, in which resources with the same verbs share them. */
 function formatRights(rights: readonly Access[]): string {
-  const byResource = groupBy(rights, ({ group, resource }) =>
+  const byResource = Map.groupBy(rights, ({ group, resource }) =>
     resource.replace(/^[^/]+/, group === "" ? "$&" : `$&.${group}`),
   );
-  const byVerbs = groupBy(byResource, ([, list]) => [...new Set(list.map(({ verb }) => verb))].join("/"));
+  const byVerbs = Map.groupBy(byResource, ([, list]) => [...new Set(list.map(({ verb }) => verb))].join("/"));
   return [...byVerbs]
     .map(([verbs, entries]) => `${verbs} ${entries.map(([resource]) => resource).join(", ")}`)
     .join("; ");

@@ -1,7 +1,6 @@
 /** Checks that the hosts of new OpenShift Routes are free, and that they lead to the cluster's routers. */
 import type { HostKey } from "../../../components/externalAccess/hosts.ts";
 import type { Settings } from "../../../components/settings.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 
@@ -14,7 +13,7 @@ const suggestHost = (key: HostKey, { namespace }: Settings, domain: string): str
   `${key === "hostTemplate" ? "b{id}" : "bootstrap"}.${namespace.name}.${domain}`;
 
 function claimedHostProblems({ settings, facts }: ClusterRuleInput): ClusterProblem[] {
-  const bySetting = groupBy(facts.routes?.otherRoutes ?? [], ({ host }) => settingOfHost(settings, host));
+  const bySetting = Map.groupBy(facts.routes?.otherRoutes ?? [], ({ host }) => settingOfHost(settings, host));
   return [...bySetting].map(([key, claims]) => ({
     rule: "route-host-claimed",
     severity: "error",
@@ -32,7 +31,7 @@ function foreignDomainProblems({ settings, needs, facts }: ClusterRuleInput): Cl
   if (domain === undefined || Object.keys(settings.externalAccess.routeLabels ?? {}).length > 0) return [];
   const outside = needs.routeHosts.filter((host) => !domains.some((known) => host.endsWith(`.${known}`)));
   return (
-    [...groupBy(outside, (host) => settingOfHost(settings, host))]
+    [...Map.groupBy(outside, (host) => settingOfHost(settings, host))]
       // The shared host always needs a DNS record of its own, because a failover changes that record.
       .filter(([key]) => key !== "sharedHost")
       .map(([key, hosts]) => ({

@@ -1,5 +1,4 @@
 /** Checks that each new claim will get a volume, and that its StorageClass suits Kafka. */
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { ClaimDryRunFacts, StorageClassFacts, StorageFacts } from "../facts.ts";
 import type { ClaimSet } from "../needs.ts";
@@ -78,7 +77,7 @@ function groupClaimsBySetting(
     const expected = set.className ?? findStorageClass(facts.storage?.classes ?? [], null)?.name;
     return admitted === expected ? undefined : admitted;
   };
-  return [...groupBy(needs.claimSets, (set) => `${pathOf(set)} ${assignedClassOf(set) ?? ""}`).values()].flatMap(
+  return [...Map.groupBy(needs.claimSets, (set) => `${pathOf(set)} ${assignedClassOf(set) ?? ""}`).values()].flatMap(
     (sets) =>
       sets.slice(0, 1).map((first) => ({
         path: pathOf(first),

@@ -31,7 +31,7 @@ function readAtMost(path: string, limit: number): Buffer {
   const buffer = Buffer.alloc(64 * 1024);
   const descriptor = openSync(path, "r");
   try {
-    for (let remaining = limit; remaining > 0; ) {
+    for (let remaining = limit; remaining > 0;) {
       const length = readSync(descriptor, buffer, 0, Math.min(buffer.length, remaining), null);
       if (length === 0) break;
       chunks.push(Buffer.from(buffer.subarray(0, length)));

@@ -23,7 +23,6 @@ import { memoize } from "../../../components/shared/memoize.ts";
 import { listKubernetesObjects } from "../../../components/shared/objects.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 import { componentSpecsForSettings } from "../../contents.ts";
 
@@ -33,7 +32,7 @@ const workloadsByApp = memoize((settings: Settings) => {
   const workloads = listKubernetesObjects(componentSpecsForSettings(plain)).flatMap(
     (object) => toPodWorkload(object) ?? [],
   );
-  return groupBy(workloads, ({ app }) => app);
+  return Map.groupBy(workloads, ({ app }) => app);
 });
 
 /** Builds a rule check that runs `check` on the additions of each app in the stack. */

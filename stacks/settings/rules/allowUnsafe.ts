@@ -9,7 +9,6 @@ import type { Settings } from "../../../components/settings.ts";
 import { memoize } from "../../../components/shared/memoize.ts";
 import { problemSentence, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { createNameIndex, type NameIndex } from "../../../kafka/values/nameIndex.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -65,7 +64,7 @@ export function applyRuleOverrides(
   problems: readonly SettingsProblem[],
   overrides: readonly DeepReadonly<Override>[],
 ): SettingsProblem[] {
-  const byRule = groupBy(overrides, ({ rule }) => rule);
+  const byRule = Map.groupBy(overrides, ({ rule }) => rule);
   return problems.flatMap((problem): SettingsProblem[] => {
     const override = byRule.get(problem.rule)?.[0];
     if (!override) return [problem];

@@ -15,7 +15,6 @@ import { ALL_TEAMS } from "../../../components/teams/request/rule.ts";
 import { userNamespacesRemedy } from "../../../components/users/secretNamespaces.ts";
 import { managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
 import { usesSasl } from "../../../kafka/security/modes.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 
 const listTeams = ({ teams }: Settings) => Object.values(teams?.items ?? {});
@@ -48,7 +47,7 @@ const limitRule = (id: keyof typeof TEAM_LIMIT_RULES): SettingsRule => ({
     const owners = new Map(
       teams.flatMap(({ name, topics }) => Object.keys(topics).map((topic) => [topic, name] as const)),
     );
-    const groupByTeam = (stack?: Settings) => groupBy(stack?.topics.items ?? [], ({ name }) => owners.get(name));
+    const groupByTeam = (stack?: Settings) => Map.groupBy(stack?.topics.items ?? [], ({ name }) => owners.get(name));
     const [declared, applied] = [groupByTeam(settings), groupByTeam(running())];
     return teams.flatMap((team) => {
       const defaults = { retentionBytes: settings.kafka.retentionBytes, contact: settings.teams?.contact ?? null };

@@ -26,7 +26,6 @@ import { collectSharedTopics, validateTeamRequest } from "../../../components/te
 import { resolveTeams, type TeamDeclarations } from "../../../components/teams/resolve.ts";
 import { hasTieredStore } from "../../../components/tieredStorage/settings.ts";
 import { parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SettingsLayer } from "../merge.ts";
 import type { TeamFile } from "./files.ts";
 import { relocateProblemToTeamFile, type TopicOrUserRef } from "./problemLocation.ts";
@@ -68,7 +67,7 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
     .filter(({ team }) => !teamsByName.has(team))
     .map((file) => unknownTeamProblem(file, teams));
   const parsedFiles = known.map((file): ParsedTeamFile => ({ ...parseTeamRequest(file.text), file }));
-  const filesByTeam = groupBy(
+  const filesByTeam = Map.groupBy(
     parsedFiles.toSorted((a, b) => Number(a.file.ofStack) - Number(b.file.ofStack)),
     ({ file }) => file.team,
   );
@@ -137,7 +136,9 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
       ...allFiles.flatMap(unknownStackProblems),
       ...allFiles.flatMap((file) => subfolderProblems(file, teams)),
       ...allFiles.flatMap(extensionProblems),
-      ...[...groupBy(known, ({ team }) => team).values()].flatMap((ofTeam) => ofTeam.flatMap(duplicateFileProblems)),
+      ...[...Map.groupBy(known, ({ team }) => team).values()].flatMap((ofTeam) =>
+        ofTeam.flatMap(duplicateFileProblems),
+      ),
       ...parsedFiles.flatMap(fileProblems),
       ...validated.flatMap(({ problems }) => problems),
     ],

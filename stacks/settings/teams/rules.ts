@@ -8,7 +8,6 @@ import { pickTeamFields } from "../../../components/teams/request/owner.ts";
 import type { SharedTopic } from "../../../components/teams/request/rule.ts";
 import { buildTeamRulesFile, type TeamRulesFile } from "../../../components/teams/request/rulesFile.ts";
 import { parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { buildSettingsLayers } from "../layers.ts";
 import { parseSettingsLayers } from "../parse.ts";
 import { resolveSettings } from "../resolve.ts";
@@ -34,7 +33,7 @@ export function buildTeamRules({ teams, topics, users, kafka, security }: Settin
     throw new Error(`found no team ${name}, expected one of ${known === "" ? "teams.items, which is empty" : known}`);
   }
   const teamUsers = Object.entries(users.items).filter(([, user]) => user.team !== undefined);
-  const usesByTopic = groupBy(
+  const usesByTopic = Map.groupBy(
     teamUsers.flatMap(([user, { team: userTeam, grants }]) =>
       [...new Set(grants.flatMap((grant) => [...grant.topics, ...grant.outputs]))].map((topic) => ({
         topic,

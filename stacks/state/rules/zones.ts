@@ -10,7 +10,6 @@ import type { RuleFinding } from "../../../components/shared/settings/problem.ts
 import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { type BrokerPool, ZONE_LABEL } from "../../../kafka/brokers/pools.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { countRemainingBrokers, type PoolPair, pairPools, poolSpecifies } from "./poolPairs.ts";
 import {
@@ -173,7 +172,7 @@ function narrowedZoneLimits(previous: AppliedSettings, next: Settings): RuleFind
     const sizePath = old.votes === set.votes ? `${set.path}.replicas` : "controllers.joining";
     return [{ path: oldLimit ? sizePath : STRICT_PATH, expected }];
   });
-  return [...groupBy(narrowed, ({ path }) => path)].map(([path, sets]) => ({
+  return [...Map.groupBy(narrowed, ({ path }) => path)].map(([path, sets]) => ({
     path,
     found: "a lower limit of pods per zone than before",
     expected: `no zone with more than ${sets.map(({ expected }) => expected).join(", or ")}`,

@@ -17,7 +17,7 @@ import { pollUntil } from "../../support/cluster/kube.ts";
 import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
 import { renewCertificate } from "../../support/cluster/renewCertificate.ts";
 import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
-import { PYTHON, pythonPackage, withClusterNames } from "../../support/processes/programs.ts";
+import { installConfluentKafka, PYTHON, withClusterNames } from "../../support/processes/programs.ts";
 import { clientCertificate, createTestCa } from "../../support/security/certificates.ts";
 import { tryHandshake } from "../../support/security/handshakes.ts";
 import { MODERN_TLS_SCAN, scanTls } from "../../support/security/tlsScan.ts";
@@ -165,7 +165,7 @@ describe("three brokers with TLS on every listener", function () {
   });
 
   it("R-USR-04 the Node.js and librdkafka examples connect with the contents of a user's Secret", async () => {
-    const librdkafka = await pythonPackage("confluent-kafka", "2.11.1");
+    const librdkafka = await installConfluentKafka();
     const folder = mkdtempSync(join(tmpdir(), "mounted-"));
     try {
       for (const [key, value] of await secret("kafka-client-app", platform().clientNamespace)) {

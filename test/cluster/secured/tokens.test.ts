@@ -9,7 +9,7 @@ import { type KafkaTestClient, readTopic } from "../../support/clients/topicRead
 import { SECURED_PLATFORM, TOKEN_ACCOUNT } from "../../support/cluster/platforms.ts";
 import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
 import { createServiceAccount, requestAccountToken, tokenPod } from "../../support/cluster/tokenPods.ts";
-import { PYTHON, pythonPackage, withClusterNames } from "../../support/processes/programs.ts";
+import { installConfluentKafka, PYTHON, withClusterNames } from "../../support/processes/programs.ts";
 import { jwtClaims, signingKey, signJwt } from "../../support/security/jwt.ts";
 
 const TOPIC = "user.events";
@@ -55,7 +55,7 @@ describe("pods that authenticate with ServiceAccount tokens", function () {
       for (const [key, value] of Object.entries(data)) writeFileSync(join(folder, key), Buffer.from(value, "base64"));
       writeFileSync(join(folder, "token"), await tokenOf(TOKEN_ACCOUNT));
       const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
-      const librdkafka = await pythonPackage("confluent-kafka", "2.11.1");
+      const librdkafka = await installConfluentKafka();
       const args = [folder, TOPIC, "load-example"];
       const example = (file: string) => join(import.meta.dirname, "../../../examples/clients", file);
       const said = [

@@ -3,7 +3,7 @@
  * pod templates.
  */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { generationSuffix, signingCaGeneration } from "../../../components/certificates/caRotation.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
@@ -135,7 +135,7 @@ describe("changes of settings", function () {
     let applied = 0;
     let refused = 0;
     await fc.assert(
-      fc.asyncProperty(settingsChange, async ([before, after]) => {
+      fc.property(settingsChange, async ([before, after]) => {
         fc.pre(before !== undefined && after !== undefined);
         if (isRefused(before, after)) {
           refused += 1;
@@ -170,7 +170,7 @@ describe("changes of settings", function () {
     const seed = newSeed();
     const seen = new Set<boolean>();
     await fc.assert(
-      fc.asyncProperty(settingsChange, async ([before, after]) => {
+      fc.property(settingsChange, async ([before, after]) => {
         fc.pre(before !== undefined && after !== undefined);
         fc.pre(!isRefused(before, after));
         const [old, next] = [sets(await recorded(before)), sets(await recorded(after))];

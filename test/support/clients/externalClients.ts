@@ -14,7 +14,7 @@ import { defaultKafkaVersion } from "../../../kafka/versions.ts";
 import { runHostCommand } from "../../../local/run.ts";
 import { pollUntil } from "../cluster/kube.ts";
 import { projectPath } from "../paths.ts";
-import { PYTHON, pythonPackage } from "../processes/programs.ts";
+import { installConfluentKafka, PYTHON } from "../processes/programs.ts";
 import { checkDelivery, type DeliveryFindings, type SentRecord } from "./deliveryCheck.ts";
 import type { LogRecord } from "./topicReader.ts";
 
@@ -70,7 +70,7 @@ export async function startExternalClients({
   resolve(hosts, "w");
   const [kafka, librdkafka] = await Promise.all([
     extractKafkaFromImage(file("image"), defaultKafkaVersion("kraft"), console.log),
-    pythonPackage("confluent-kafka", "2.11.1"),
+    installConfluentKafka(),
     runHostCommand("keytool", [
       "-importcert",
       "-noprompt",

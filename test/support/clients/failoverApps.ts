@@ -11,7 +11,7 @@ import { ensureKafkaHome } from "../../../bench/tools.ts";
 import { formatPropertyLine } from "../../../kafka/properties.ts";
 import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
 import { projectPath } from "../paths.ts";
-import { PYTHON, pythonPackage } from "../processes/programs.ts";
+import { installConfluentKafka, PYTHON } from "../processes/programs.ts";
 
 export interface FailoverApp {
   /** The name of the application's consumer group, which is also the prefix of the values that it writes. */
@@ -73,7 +73,7 @@ export async function startFailoverApps(
     "delivery.timeout.ms": 600_000,
   };
   const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs", "*");
-  const PYTHONPATH = await pythonPackage("confluent-kafka", "2.16.2");
+  const PYTHONPATH = await installConfluentKafka();
   const java = ["java", "-Xmx128m", "-XX:TieredStopAtLevel=1", "-Dlog4j2.level=INFO", "-cp", libs];
   const source = (path: string) => projectPath("test/support", path);
   return [

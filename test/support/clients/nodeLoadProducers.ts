@@ -1,6 +1,6 @@
 /**
  * The default producers of a load. There is one producer for each partition, with one batch in flight. With more,
- * @platformatic/kafka 2.12.1 reorders and duplicates records when a leader dies, which would look like a fault of the cluster.
+ * @platformatic/kafka by default reorders and duplicates records when a leader dies, which would look like a fault of the cluster.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { ProduceAcks, Producer, stringSerializers } from "@platformatic/kafka";

@@ -1,5 +1,6 @@
 /** A single connection that is never reopened. The library's clients would silently reconnect. */
-import { Base, type Connection, kGetBootstrapConnection, metadataV12 } from "@platformatic/kafka";
+import { Base, type Connection, kGetBootstrapConnection } from "@platformatic/kafka";
+import { metadataV12 } from "@platformatic/kafka/apis";
 import type { KafkaTestClient } from "./topicReader.ts";
 
 export interface OpenConnection {

@@ -9,11 +9,11 @@ import {
   Base,
   type Connection,
   type ConnectionOptions,
-  type fetchV17,
   kGetApi,
   kGetConnection,
   type RecordsBatch,
 } from "@platformatic/kafka";
+import type { fetchV17 } from "@platformatic/kafka/apis";
 
 /** The addresses of a cluster's brokers, and the credentials and TLS options with which to connect. */
 export type KafkaTestClient = Pick<ConnectionOptions, "sasl" | "tls" | "tlsServerName"> & {

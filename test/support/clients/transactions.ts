@@ -1,8 +1,8 @@
 /** Exercises exactly-once features as a client, with a committed and an aborted transaction and a manual commit. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Consumer, ProduceAcks, stringDeserializers, stringSerializers } from "@platformatic/kafka";
-import { TransactionalProducer } from "../../../kafka/client/transactions.ts";
+import { Consumer, ProduceAcks, Producer, stringDeserializers, stringSerializers } from "@platformatic/kafka";
+import { TRANSACTION_API_VERSIONS } from "../../../kafka/client/transactions.ts";
 import { type KafkaTestClient, readTopic } from "./topicReader.ts";
 
 export interface TransactionReport {
@@ -16,10 +16,11 @@ export interface TransactionReport {
 export async function runTransactions(client: KafkaTestClient, topic: string): Promise<TransactionReport> {
   const run = `transaction-${randomUUID().slice(0, 8)}`;
   const { brokers, ...access } = client;
-  const producer = new TransactionalProducer({
+  const producer = new Producer({
     clientId: run,
     transactionalId: run,
     bootstrapBrokers: [...brokers],
+    apiVersions: TRANSACTION_API_VERSIONS,
     idempotent: true,
     acks: ProduceAcks.ALL,
     serializers: stringSerializers,

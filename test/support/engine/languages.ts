@@ -18,7 +18,7 @@ import { buildFolderOnce, cacheFolder, cacheKey } from "../../../local/cache.ts"
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../paths.ts";
-import { ensureDebianPackages, PYTHON } from "../processes/programs.ts";
+import { findPythonCache, PYTHON } from "../processes/programs.ts";
 
 const DRIVERS = projectPath("test/support/languages");
 const SDK = "sdks/kafka-platform";
@@ -79,11 +79,10 @@ export class ExampleUnderTest {
   }
 
   async #installPython(): Promise<void> {
-    await ensureDebianPackages({ "python3-pip": "/usr/lib/python3/dist-packages/pip/__init__.py" });
     const pip = (target: string, ...what: string[]) =>
       this.#run(PYTHON, "-m", "pip", "install", "--quiet", "--no-compile", "--target", target, ...what);
     const key = cacheKey("example", "pulumi", readFileSync(join(this.folder, "requirements.txt"), "utf8"));
-    const required = await buildFolderOnce(join(cacheFolder(), "test-python", key), async (folder) => {
+    const required = await buildFolderOnce(await findPythonCache(key), async (folder) => {
       await pip(folder, "--requirement", "requirements.txt");
     });
     await pip(join(this.#home, "sdk"), "--no-deps", `./${SDK}`);

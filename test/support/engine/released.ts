@@ -19,8 +19,21 @@ export interface ReleasedProgram {
   remove(): void;
 }
 
-/** Without TypeScript beside it, Pulumi's SDK uses a bundled release that cannot read the first releases' tsconfig.json. */
-const SDKS = ["@pulumi/kubernetes", "@pulumi/pulumi", "@pulumi/random", "typescript"];
+/**
+ * A release gets its own versions of these packages, and the checkout's versions of the others. Without TypeScript beside it,
+ * Pulumi's SDK uses a bundled release that cannot read the first releases' tsconfig.json.
+ */
+const SDKS = [
+  "@platformatic/kafka",
+  "@platformatic/wasm-utils",
+  "@pulumi/kubernetes",
+  "@pulumi/pulumi",
+  "@pulumi/random",
+  "protobufjs",
+  "typescript",
+  "zod",
+];
+const SCOPES = ["@platformatic", "@pulumi"];
 
 /** Installs the versions of the SDKs that a release specifies, and returns their node_modules. */
 async function installSdks(release: string): Promise<string> {
@@ -55,11 +68,11 @@ export async function checkOutRelease(commit: string): Promise<ReleasedProgram> 
   }
   // The bundle cache is not shared, because otherwise each version could run the other version's agent.
   const names = [
-    ...readdirSync(projectPath("node_modules")).filter((name) => name !== ".cache" && name !== "@pulumi"),
-    ...readdirSync(projectPath("node_modules", "@pulumi")).map((name) => `@pulumi/${name}`),
+    ...readdirSync(projectPath("node_modules")).filter((name) => name !== ".cache" && !SCOPES.includes(name)),
+    ...SCOPES.flatMap((scope) => readdirSync(projectPath("node_modules", scope)).map((name) => `${scope}/${name}`)),
   ];
   const sdks = await installSdks(folder);
-  mkdirSync(join(folder, "node_modules", "@pulumi"), { recursive: true });
+  for (const scope of SCOPES) mkdirSync(join(folder, "node_modules", scope), { recursive: true });
   for (const name of names)
     symlinkSync(
       join(SDKS.includes(name) ? sdks : projectPath("node_modules"), name),

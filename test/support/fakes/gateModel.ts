@@ -1,5 +1,5 @@
 /** A model of Kafka nodes and their shutdown gates in one process, in which a scheduler decides the order of events. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SidecarClusterReader } from "../../../components/brokers/job/sidecar/clusterView.ts";
 import { createSafeShutdownGate, type SafeShutdownGate } from "../../../components/brokers/job/sidecar/gate.ts";
 import type { HostedReplica } from "../../../components/brokers/job/sidecar/protocol/requests.ts";

@@ -4,7 +4,7 @@
  * in kafbat 1.5.0.
  */
 import assert from "node:assert/strict";
-import { createPublicKey, type JsonWebKey, verify } from "node:crypto";
+import { createPublicKey, verify, type webcrypto } from "node:crypto";
 import { jwtClaims } from "../security/jwt.ts";
 
 interface Permission {
@@ -78,7 +78,7 @@ export class Kafbat {
       headers: { authorization },
     });
     const [head = "", claims = "", signature = ""] = String(token).split(".");
-    const { keys } = (await json(String(found["jwks_uri"]))) as { keys: [JsonWebKey] };
+    const { keys } = (await json(String(found["jwks_uri"]))) as { keys: [webcrypto.JsonWebKey] };
     const key = createPublicKey({ key: keys[0], format: "jwk" });
     assert.ok(verify("sha256", Buffer.from(`${head}.${claims}`), key, Buffer.from(signature, "base64url")));
     return jwtClaims(String(token));

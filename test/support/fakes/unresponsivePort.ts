@@ -2,7 +2,7 @@
  * A port on which connection attempts hang. The listening process never accepts a connection, and the kernel's accept
  * queue is already full.
  */
-import { type ChildProcess, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 
@@ -16,10 +16,10 @@ const WAITING = 2;
 
 /** Runs `work` with an unresponsive port. */
 export async function withUnresponsivePort<T>(work: (port: number) => Promise<T>): Promise<T> {
-  const program: ChildProcess = spawn(process.execPath, ["-e", PROGRAM], { stdio: ["ignore", "pipe", "inherit"] });
+  const program = spawn(process.execPath, ["-e", PROGRAM], { stdio: ["ignore", "pipe", "inherit"] });
   const waiting: Socket[] = [];
   try {
-    const [said] = (await once(program.stdout as NodeJS.ReadableStream, "data")) as [Buffer];
+    const [said] = (await once(program.stdout, "data")) as [Buffer];
     const port = Number(said.toString());
     for (let taken = 0; taken < WAITING; taken += 1) {
       const socket = connect({ host: "127.0.0.1", port }).on("error", () => undefined);

@@ -2,7 +2,7 @@
  * Generates any Unicode character. It replaces fast-check's unit `binary`, which builds a table of a million entries in
  * each process.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const SURROGATES = { first: 0xd800, count: 0x800 };
 const LAST = 0x10ffff;

@@ -1,5 +1,5 @@
 /** Generates clusters with arbitrary replica placements, and provides functions that measure a placement. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type {
   BrokerCapacity,
   BrokerLocation,
@@ -38,7 +38,7 @@ export const arbitraryClusters = fc
         maxLength: 6,
       },
     ),
-    deal: fc.infiniteStream(fc.nat(1000)),
+    deal: fc.iterator(fc.nat(1000), { minLength: Infinity }),
   })
   .map(({ count, racks, topics, deal }) => {
     const next = (): number => deal.next().value as number;
@@ -57,7 +57,7 @@ export const arbitraryClusters = fc
 
 /** Like {@link arbitraryClusters}, with partitions that are empty, small or large. */
 export const arbitraryFilledClusters = fc
-  .tuple(arbitraryClusters, fc.infiniteStream(fc.nat(36)))
+  .tuple(arbitraryClusters, fc.iterator(fc.nat(36), { minLength: Infinity }))
   .map(([cluster, powers]) => ({
     ...cluster,
     placements: cluster.placements.map((one) => ({ ...one, size: 2 ** (powers.next().value as number) - 1 })),

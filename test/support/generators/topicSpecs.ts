@@ -1,5 +1,5 @@
 /** Arbitrary topics for property tests. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 
 const CONFIG_KEYS = ["retention.ms", "cleanup.policy", "compression.type", "min.insync.replicas", "segment.bytes"];

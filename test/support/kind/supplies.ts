@@ -10,7 +10,7 @@ import { buildFolderOnce, type ProgressCallback, withCacheLock } from "../../../
 import { finishAll } from "../../../local/concurrency.ts";
 import { IMAGE_BUILD_PACKAGES } from "../../../local/host.ts";
 import { runHostCommand } from "../../../local/run.ts";
-import { ensureDebianPackages, PYTHON } from "../processes/programs.ts";
+import { CONFLUENT_KAFKA, ensureDebianPackages } from "../processes/programs.ts";
 import { ensureCertManagerManifest } from "./certManagerManifest.ts";
 import { buildKindNodeImage } from "./nodeImage.ts";
 import { buildPodImages } from "./podImages.ts";
@@ -37,14 +37,23 @@ const HOST_PACKAGES = {
   "python3-venv": "/usr/lib/python3.11/ensurepip/__init__.py",
 };
 
-const PYTHON_CLIENT = "confluent-kafka==2.11.1";
+/** The test's user has only the programs of Debian. */
+const DEBIAN_PYTHON = "/usr/bin/python3";
 
 /** The user has no Go, so the product must find these programs in its cache. */
 const PULUMI_BUILDS = ["pulumi", "pulumi-language-nodejs", "pulumi-resource-kubernetes"] as const;
 
 const downloadWheels = (cache: string): Promise<string> =>
-  buildFolderOnce(join(cache, "test-python", `wheels-${PYTHON_CLIENT}`), async (folder) => {
-    await runHostCommand(PYTHON, ["-m", "pip", "download", "--only-binary=:all:", "--dest", folder, PYTHON_CLIENT]);
+  buildFolderOnce(join(cache, "test-python", `wheels-${CONFLUENT_KAFKA}`), async (folder) => {
+    await runHostCommand(DEBIAN_PYTHON, [
+      "-m",
+      "pip",
+      "download",
+      "--only-binary=:all:",
+      "--dest",
+      folder,
+      CONFLUENT_KAFKA,
+    ]);
   });
 
 /** Holds the cache's lock, because the embedded cluster builds some of the same programs and layers. */

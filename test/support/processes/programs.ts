@@ -7,6 +7,7 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { cacheFolder } from "../../../local/cache.ts";
 import { type DebianPackages, installDebianPackages } from "../../../local/debianPackages.ts";
+import { findExecutable } from "../../../local/host.ts";
 import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
 
 const run = promisify(execFile);
@@ -17,12 +18,18 @@ export const ensureDebianPackages = (packages: DebianPackages): Promise<void> =>
     console.log(`      ${line}`);
   });
 
-/** Debian's Python, for which {@link pythonPackage} installs packages. */
-export const PYTHON = "/usr/bin/python3";
+export const PYTHON = findExecutable("python3") ?? "python3";
 
-/** Installs a PyPI package into the cache, and returns the folder for PYTHONPATH. */
-export const pythonPackage = (name: string, version: string): Promise<string> =>
-  installPythonPackages(`${name}-${version}`, [`${name}==${version}`]);
+export const CONFLUENT_KAFKA = "confluent-kafka==2.16.2";
+
+/** Installs librdkafka's Python client into the cache, and returns the folder for PYTHONPATH. */
+export const installConfluentKafka = (): Promise<string> => installPythonPackages(CONFLUENT_KAFKA, [CONFLUENT_KAFKA]);
+
+/** Returns a folder in the cache for packages. Compiled packages work only with one minor version of Python. */
+export async function findPythonCache(name: string): Promise<string> {
+  const { stdout } = await run(PYTHON, ["-c", "import sys; print(sys.implementation.cache_tag)"]);
+  return join(cacheFolder(), "test-python", `${name}-${stdout.trim()}`);
+}
 
 /** Installs the packages of a requirements file, which must pin all their dependencies, and returns the folder for PYTHONPATH. */
 export function pythonRequirements(file: string): Promise<string> {
@@ -31,8 +38,7 @@ export function pythonRequirements(file: string): Promise<string> {
 }
 
 async function installPythonPackages(name: string, packages: readonly string[]): Promise<string> {
-  await ensureDebianPackages({ "python3-pip": "/usr/lib/python3/dist-packages/pip/__init__.py" });
-  const folder = join(cacheFolder(), "test-python", name);
+  const folder = await findPythonCache(name);
   if (existsSync(folder)) return folder;
   const half = `${folder}.${process.pid}`;
   await run(PYTHON, ["-m", "pip", "install", "--quiet", "--no-deps", "--target", half, ...packages]);

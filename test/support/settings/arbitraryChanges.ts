@@ -1,6 +1,6 @@
 /** Generates random settings and edits of them, for property tests of changes. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { CA_CERTIFICATE } from "../security/caCertificate.ts";

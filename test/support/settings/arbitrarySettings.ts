@@ -1,6 +1,6 @@
 /** Generates stack files in which each value is plausible, so that conflicts are found by rules and not by types. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type JsonObject, listLeafValues, withValueAtPath } from "../../../components/shared/settings/path.ts";
 import { buildSettingsLayers } from "../../../stacks/settings/layers.ts";
 import { mergeSettingsLayers } from "../../../stacks/settings/merge.ts";

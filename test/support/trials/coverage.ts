@@ -1,7 +1,6 @@
 /** Records which settings and kinds of step a run has reached. */
 import { isDeepStrictEqual } from "node:util";
 import { formatSettingPath, getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { ALL_SETTINGS } from "./generator/edits.ts";
 import { FAULT_WEIGHTS, PROCEDURES, WAY_WEIGHTS } from "./generator/sequence.ts";
 import { readWindowState } from "./stackFile.ts";
@@ -43,7 +42,7 @@ function listKinds({ step, deployment, before }: Transition): string[] {
 
 /** Lists the names of one section on one line, or only the section if all of its settings are in the list. */
 function formatSettings(paths: readonly (readonly string[])[]): string[] {
-  return [...groupBy(paths, ([section]) => section)].map(([section, own]) =>
+  return [...Map.groupBy(paths, ([section]) => section)].map(([section, own]) =>
     own.length === ALL_SETTINGS.filter(({ path }) => path[0] === section).length
       ? `  ${section}`
       : `  ${section}: ${own.map((path) => formatSettingPath(path.slice(1))).join(", ")}`,

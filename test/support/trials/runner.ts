@@ -1,8 +1,9 @@
 /** Runs generated and stored sequences, each on a new stack, and shortens a sequence that violates a property. */
+import assert from "node:assert/strict";
 import { appendFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { relative } from "node:path";
 import { inspect } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
@@ -48,8 +49,8 @@ export class TrialRunner {
    * Generates and takes `length` steps, of which the last is a recovery.
    * @returns a report for people if a property is violated
    */
-  generate(level: LevelName, seed: number, length: number): Promise<string | undefined> {
-    const random = new Random(seed);
+  async generate(level: LevelName, seed: number, length: number): Promise<string | undefined> {
+    const random = await Random.fromSeed(seed);
     const takeSteps: TakeSteps = async (trial, take) => {
       const steps = new SequenceGenerator(random, trial, seed).steps();
       let effects: Effects = {};
@@ -115,7 +116,8 @@ export class TrialRunner {
       shortest = result;
       return false;
     };
-    await fc.check(fc.asyncProperty(fc.subarray(steps), holds), { examples: [[steps]], numRuns: 1 });
+    // The first example is known to fail, so fast-check always reports a failure once it has finished shrinking.
+    await assert.rejects(fc.assert(fc.property(fc.subarray(steps), holds), { examples: [[steps]], numRuns: 1 }));
     return shortest;
   }
 

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { GENERATED_FOLDER, renderCompatModules } from "../../../compat/modules.ts";
 import { parseReleasedNamesTable, readReleasedNamesTable } from "../../../compat/table.ts";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { projectPath } from "../../support/paths.ts";
 import { exportsOf, RELEASED_PREFIX, type ReleasedExport, readReleasedExports } from "../../support/releasedModules.ts";
@@ -36,7 +35,7 @@ describe("the names under kafka-platform/components/", () => {
   });
 
   it("each refer to an export that exists", () => {
-    const missing = [...groupBy(rows, ({ module }) => module)].flatMap(([module, names]) => {
+    const missing = [...Map.groupBy(rows, ({ module }) => module)].flatMap(([module, names]) => {
       const exports = exportsOf(read(module));
       return names
         .filter(({ kind, currentName }) => (kind === "type" ? !exports.has(currentName) : !exports.get(currentName)))

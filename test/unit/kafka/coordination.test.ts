@@ -51,7 +51,7 @@ describe("the migration from ZooKeeper to KRaft", () => {
   it("R-CRD-33 can return to ZooKeeper from every phase before `kraft`, and reports the point of no return", () => {
     const home = (from: MigrationStage): boolean => {
       const seen = new Set<MigrationStage>();
-      for (let at: MigrationStage | undefined = from; at !== undefined && !seen.has(at); ) {
+      for (let at: MigrationStage | undefined = from; at !== undefined && !seen.has(at);) {
         if (at === "zookeeper") return true;
         seen.add(at);
         at = MIGRATION_TRANSITIONS[at].back ?? (at === "rollback" ? MIGRATION_TRANSITIONS[at].forward : undefined);

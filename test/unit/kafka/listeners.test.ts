@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { brokerProperties } from "../../../components/brokers/config/serverProperties.ts";
 import { listenerProperties, nodeListeners } from "../../../kafka/listeners.ts";
 import { flattenProperties, overrideProperties, renderProperties } from "../../../kafka/properties.ts";
@@ -90,10 +90,10 @@ describe("properties file", () => {
     assert.ok(text.endsWith("\n"));
   });
 
-  it("escapes characters that java.util.Properties would misread, and stays ASCII", () => {
+  it("escapes characters that java.util.Properties would misread, and stays ASCII", async () => {
     const text = renderProperties([{ why: "w", entries: [["a b:c", " x\\y\nz é=#"]] }]);
     assert.equal(text, "# w\na\\ b\\:c=\\ x\\\\y\\nz \\u00e9=#\n");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: anyCharacter }), fc.string({ unit: anyCharacter }), (key, value) => {
         const lines = renderProperties([{ why: "w", entries: [[key, value]] }]).split("\n");
         assert.equal(lines.length, 3);

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { kafkaProbes } from "../../../components/brokers/start/probes.ts";
 import {
   minAvailablePods,
@@ -36,8 +36,8 @@ describe("memory", () => {
     for (const [memory, heap] of rows) assert.equal(defaultHeapSize(memory), heap);
   });
 
-  it("leaves room in addition to the default heap for every limit from 512Mi up", () => {
-    fc.assert(
+  it("leaves room in addition to the default heap for every limit from 512Mi up", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: GI / 2, max: 256 * GI }), (limit) => {
         const budget = brokerMemoryBudget(limit, parseHeapBytes(defaultHeapSize(limit)) ?? 0);
         assert.ok(budget.fits && budget.cache > 0);
@@ -72,9 +72,9 @@ describe("disk", () => {
 });
 
 describe("timeouts for nodes", () => {
-  it("are at least 180 s for an ensemble and 300 s for brokers", () => {
+  it("are at least 180 s for an ensemble and 300 s for brokers", async () => {
     assert.deepEqual(READY_TIMEOUT_MS, { ensemble: 180_000, broker: 300_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom("ensemble" as const, "broker" as const),
         replicas,
@@ -122,8 +122,8 @@ describe("disruption budget", () => {
     assert.deepEqual([1, 2, 3].map(unhealthyPodEvictionPolicy), ["AlwaysAllow", "IfHealthyBudget", "IfHealthyBudget"]);
   });
 
-  it("never blocks a drain permanently, and always keeps a quorum", () => {
-    fc.assert(
+  it("never blocks a drain permanently, and always keeps a quorum", async () => {
+    await fc.assert(
       fc.property(replicas, (n) => {
         for (const kind of ["broker", "ensemble"] as const) assert.ok(minAvailablePods(kind, n) < n);
         if (n % 2 === 1 && n > 1) assert.ok(minAvailablePods("ensemble", n) >= majoritySize(n));

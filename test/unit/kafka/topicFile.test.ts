@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readTopicFolder } from "../../../components/topics/job/topicFolder.ts";
 import { parseTopicFile, renderTopicFile, type TopicSpec } from "../../../kafka/topicFile.ts";
 import { topicSpec } from "../../support/generators/topicSpecs.ts";
@@ -29,8 +29,8 @@ describe("topic file", () => {
     assert.doesNotMatch(renderTopicFile(SPEC), /state|recreate/);
   });
 
-  it("reads back what it wrote", () => {
-    fc.assert(
+  it("reads back what it wrote", async () => {
+    await fc.assert(
       fc.property(topicSpec(), (spec) => {
         assert.deepEqual(parseTopicFile(spec.name, renderTopicFile(spec)), spec);
       }),

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findBrokerConfigKey } from "../../../kafka/catalogue/catalogue.ts";
 import {
   defaultKafkaImage,
@@ -35,8 +35,8 @@ describe("kafka versions", () => {
     }
   });
 
-  it("include any patch of a known release line, and nothing else", () => {
-    fc.assert(
+  it("include any patch of a known release line, and nothing else", async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...KAFKA_VERSION_LINES), fc.nat(), (line, patch) => {
         assert.equal(findKafkaVersionInfo(`${line}.${patch}`)?.line, line);
       }),

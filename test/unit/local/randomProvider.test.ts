@@ -3,7 +3,7 @@ import grpc from "@grpc/grpc-js";
 import providerService from "@pulumi/pulumi/proto/provider_grpc_pb.js";
 import type { CheckResponse, CreateResponse, DiffResponse, InvokeResponse } from "@pulumi/pulumi/proto/provider_pb.js";
 import providerPb from "@pulumi/pulumi/proto/provider_pb.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createRandomResource, diffRandomInputs } from "../../../local/providers/random/provider.ts";
 import { generateRandomString } from "../../../local/providers/random/resources.ts";
 import {
@@ -32,14 +32,14 @@ describe("random provider: values", () => {
     assert.equal(outputs["special"], true);
   });
 
-  it("a string has the minimum count of each enabled character class, and no disabled class", () => {
+  it("a string has the minimum count of each enabled character class, and no disabled class", async () => {
     const options = fc.record({
       minLower: fc.nat(5),
       minUpper: fc.nat(5),
       minNumeric: fc.nat(5),
       length: fc.integer({ min: 15, max: 40 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(options, (inputs) => {
         const text = generateRandomString({ ...inputs, lower: true, upper: true, numeric: true, special: false });
         const found = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { groupBy } from "../../../kafka/values/lists.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../../support/paths.ts";
 
@@ -65,7 +64,7 @@ describe("imports", () => {
   it("have no cycles between components", () => {
     const between = EDGES.map((edge) => edge.map(componentOf)).filter(([from, to]) => from && to && from !== to);
     const imports = new Map(
-      [...groupBy(between, ([from = ""]) => from)].map(([from, edges]) => [from, edges.map(([, to = ""]) => to)]),
+      [...Map.groupBy(between, ([from = ""]) => from)].map(([from, edges]) => [from, edges.map(([, to = ""]) => to)]),
     );
     assert.ok(imports.get("schemaRegistry")?.includes("backup"));
     assert.equal(circleIn(imports)?.join(" → "), undefined);
@@ -90,7 +89,7 @@ describe("imports", () => {
 describe("a folder of source, of unit or component tests, or of test helpers", () => {
   it("has at most 25 files, not counting subfolders", () => {
     const tests = globSync("test/{unit,component,support}/**/*.*", { cwd: PROJECT_ROOT });
-    const counts = groupBy([...FILES, ...tests], dirname);
+    const counts = Map.groupBy([...FILES, ...tests], dirname);
     const full = [...counts]
       .filter(([, files]) => files.length > 25)
       .map(([folder, files]) => `${folder}: ${files.length}`);

@@ -1,5 +1,6 @@
 /** Checks the conventions of the repository that no type checker covers: packages, versions and npm scripts. */
 import { strict as assert } from "node:assert";
+import { spawnSync } from "node:child_process";
 import { accessSync, constants, existsSync, readFileSync } from "node:fs";
 import { parse } from "yaml";
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
@@ -15,6 +16,7 @@ interface Package {
   readonly dependencies: Readonly<Record<string, string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
   readonly scripts: Readonly<Record<string, string>>;
+  readonly engines: { readonly node: string };
 }
 
 const manifest = JSON.parse(text("package.json")) as Package;
@@ -59,8 +61,23 @@ describe("package.json", () => {
 
   it("has the same versions of Pulumi and Node.js as the workflows", () => {
     assert.equal(text(".pulumi.version").trim(), TESTED_PULUMI_VERSION);
-    assert.equal(text(".nvmrc").trim(), manifest.devDependencies["node"]);
+    assert.equal(`>=${Number.parseInt(text(".nvmrc"), 10)}`, manifest.engines.node);
   });
+});
+
+describe("an older Node.js than package.json requires", () => {
+  const required = Number(manifest.engines.node.replace(">=", ""));
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions,"node",{value:"${required - 1}.9.0"})`;
+
+  for (const entry of ["deploy/bootstrap.mjs", "deploy/command.mjs", "deploy/program.mjs", "provider/start.mjs"]) {
+    it(`is refused by ${entry}`, () => {
+      const { status, stderr } = spawnSync(process.execPath, ["--import", pretend, projectPath(entry)], {
+        timeout: 20_000,
+      });
+      assert.equal(status, 1);
+      assert.ok(String(stderr).includes(`found ${required - 1}.9.0, expected ${required} or later`), String(stderr));
+    });
+  }
 });
 
 describe("npm scripts", () => {

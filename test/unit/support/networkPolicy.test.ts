@@ -57,12 +57,12 @@ describe("the tests' evaluator of network policies", () => {
     assert.throws(() => reach(ports({ port: "http" }), pod("a")), /named port http/);
   });
 
-  it("evaluates IP blocks and their exceptions", () => {
+  it("evaluates IP blocks and their exceptions", async () => {
     const block = (cidr: string, ...except: string[]) => ({
       ...web,
       ingress: [{ from: [{ ipBlock: { cidr, except } }] }],
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 255 }), fc.integer({ min: 24, max: 32 }), (last, prefix) => {
         const size = 2 ** (32 - prefix);
         const expected = last < size;

@@ -8,7 +8,7 @@ import { base64Forms, secretForms } from "../../support/security/secretValues.ts
 
 const PASSWORD = "AbcDef0123456789AbcDef0123456789";
 const { privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
-const pem = (type: "pkcs8" | "sec1") => privateKey.export({ type, format: "pem" }).toString();
+const pem = (type: "pkcs8" | "sec1") => privateKey.export({ type, format: "pem" });
 const base64 = (text: string) => Buffer.from(text).toString("base64");
 const secret = (texts: Readonly<Record<string, string>>, name = "app"): V1Secret => {
   const data = Object.fromEntries(Object.entries(texts).map(([key, text]) => [key, base64(text)]));

@@ -124,7 +124,7 @@ async function archivePartition(
   const { gaps, lost } = await findUnarchivedRanges(store, location, { start, end });
   let [records, bytes, objects] = [0, 0, 0];
   for (const gap of gaps) {
-    for (let offset = gap.first; offset < gap.next; ) {
+    for (let offset = gap.first; offset < gap.next;) {
       const { range, content } = await collectObject(log, location.topicId, { first: offset, next: gap.next }, size);
       if (range.next === offset) break;
       await store.bucket.put(archiveObjectKey(store, location, range), content);

@@ -15,7 +15,7 @@ export async function* readCommittedRecords(
   topicId: string,
   { first, next }: OffsetRange,
 ): AsyncGenerator<LogRecord> {
-  for (let at = first; at < next; ) {
+  for (let at = first; at < next;) {
     const from = at;
     for (const { batch, counts } of batchesWithCommitStatus(await log.read(topicId, from, FETCH_BYTES))) {
       if (batch.first >= next) return;

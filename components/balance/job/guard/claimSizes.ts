@@ -2,7 +2,6 @@
 import { poolBrokerIds } from "../../../../kafka/brokers/ids.ts";
 import { describeError } from "../../../../kafka/client/retry.ts";
 import { expandBelowFreePercent, reservedDiskPercent } from "../../../../kafka/diskHeadroom.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 import type { VolumeClaimClient } from "../../../rollout/job/volumes/kubernetes.ts";
 import { parseClaimBytes, type VolumeClaim } from "../../../shared/runtime/claims.ts";
@@ -79,7 +78,7 @@ export class ClaimResizer {
    * below the size that a claim has already reached.
    */
   advice(full: readonly VolumeUsage[]): string {
-    const byPool = groupBy(full, ({ id }) => findGuardedPool(this.#pools, id));
+    const byPool = Map.groupBy(full, ({ id }) => findGuardedPool(this.#pools, id));
     return `Raise ${[...byPool].map(([pool, volumes]) => this.#adviceForPool(pool, volumes)).join(", and ")}`;
   }
 

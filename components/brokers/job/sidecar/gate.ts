@@ -181,7 +181,7 @@ export function createSafeShutdownGate(
   async function shutdownVerdict(): Promise<Verdict> {
     if (broker) return pass("all nodes are stopping");
     const until = Math.min(deadline, now() + BROKERS_FIRST_MS);
-    for (let missed = 0; now() < until; ) {
+    for (let missed = 0; now() < until;) {
       const view = await clusterView.quorum();
       missed = view ? 0 : missed + 1;
       const brokers = [...(view?.observers ?? [])].filter(([, silent]) => silent < BROKER_SILENT_MS);

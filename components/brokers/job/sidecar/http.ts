@@ -59,7 +59,7 @@ export function sidecarHttpGet({ host, port, lookup }: NodeAddress, path: string
     // The timeout includes connecting, because connecting to a dead machine hangs.
     const timer = setTimeout(() => socket.destroy(new Error(`no answer within ${timeout} ms`)), timeout);
     socket.on("connect", () => socket.write(`GET ${path} HTTP/1.0${HEADER_END}`));
-    socket.on("data", (chunk) => chunks.push(chunk));
+    socket.on("data", (chunk: Buffer) => chunks.push(chunk));
     socket.on("error", reject);
     socket.on("close", () => {
       clearTimeout(timer);

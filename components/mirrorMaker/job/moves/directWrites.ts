@@ -52,7 +52,7 @@ async function openRecordMatcher(
     counts.set(digest, (counts.get(digest) ?? 0) + 1);
     return true;
   };
-  for (let added = 0; added < WINDOW_RECORDS && (await addNext()); ) added += 1;
+  for (let added = 0; added < WINDOW_RECORDS && (await addNext());) added += 1;
   return {
     isEmpty: () => counts.size === 0,
     take: async (record) => {

@@ -5,7 +5,6 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { forEachConcurrently, mapConcurrently } from "../../../../kafka/client/parallel.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../../kafka/values/messageText.ts";
 import type { ConnectorSourceOffset } from "../../../connect/job/rest.ts";
 import { FAILOVER_REQUEST_CONCURRENCY } from "../catchUp.ts";
@@ -54,7 +53,7 @@ export async function countLateRecords(
   await forEachConcurrently(partitions, FAILOVER_REQUEST_CONCURRENCY, async (partition) => {
     counts.set(partition, await countRecords(partition.log, partition.move.reached, endOf(partition)));
   });
-  return [...groupBy(partitions, ({ topic }) => topic)]
+  return [...Map.groupBy(partitions, ({ topic }) => topic)]
     .map(([topic, own]) => ({ topic, records: own.reduce((sum, one) => sum + (counts.get(one) ?? 0), 0) }))
     .filter(({ records }) => records > 0);
 }

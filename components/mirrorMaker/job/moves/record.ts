@@ -18,7 +18,6 @@ import {
 } from "../../../../kafka/client/groupOffsets.ts";
 import { fetchExistingTopicMetadata, partitionsFromMetadata } from "../../../../kafka/client/offsets.ts";
 import { type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { topicOfPartition } from "../partition.ts";
 import type { MirrorProgress } from "../recordSearch.ts";
 import { endOffsetsGroupName } from "../sourceEndOffsets.ts";
@@ -133,7 +132,7 @@ function* splitIntoCommits(
 ): Generator<ConsumerGroupOffsets["offsets"]> {
   let topics: (readonly [string, Record<string, CommittedOffset>])[] = [];
   let size = 0;
-  for (const [topic, own] of groupBy(entries, ([what]) => topicOfPartition(what))) {
+  for (const [topic, own] of Map.groupBy(entries, ([what]) => topicOfPartition(what))) {
     if (size > 0 && size + own.length > ENTRIES_PER_COMMIT) {
       yield Object.fromEntries(topics);
       [topics, size] = [[], 0];

@@ -53,7 +53,7 @@ export function balanceLeaders({ nodes, items, changed }: ReplicaAssignment, { w
     return true;
   };
   // The loop terminates because each change lowers the total excess.
-  for (let isChanged = true; isChanged; ) isChanged = nodes.filter(handOver).length > 0;
+  for (let isChanged = true; isChanged;) isChanged = nodes.filter(handOver).length > 0;
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Finds the partitions that have more replicas in one rack than necessary, and spreads them over the racks. */
 import { expandBelowFreePercent } from "../../../../kafka/diskHeadroom.ts";
-import { groupBy, sum } from "../../../../kafka/values/lists.ts";
+import { sum } from "../../../../kafka/values/lists.ts";
 import {
   countReplicasInRack,
   hasCordonedReplica,
@@ -47,7 +47,7 @@ export function repairRackSpread(assignment: ReplicaAssignment, keepFree: number
 /** Returns the fewest replicas that must be copied to spread a partition as evenly as it is planned. */
 export function countRepairedReplicas(item: PlannedPartition): number {
   const countsByRack = (replicas: readonly PlannedBroker[]) =>
-    [...groupBy(replicas, ({ rack }) => rack).values()].map(({ length }) => length).sort((a, b) => b - a);
+    [...Map.groupBy(replicas, ({ rack }) => rack).values()].map(({ length }) => length).sort((a, b) => b - a);
   const planned = countsByRack(item.replicas);
   return sum(countsByRack(item.original).map((count, at) => Math.max(0, count - (planned[at] ?? 0))));
 }

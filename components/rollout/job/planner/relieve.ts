@@ -37,7 +37,7 @@ export function moveUntilWithinLimits(assignment: ReplicaAssignment): void {
   const { nodes } = assignment;
   const total = () => sum(nodes.map((node) => brokerLimitViolation(node)));
   // Repeat, because moves between other brokers may have made a blocked move possible.
-  for (let before = Number.POSITIVE_INFINITY; total() < before * 0.99; ) {
+  for (let before = Number.POSITIVE_INFINITY; total() < before * 0.99;) {
     before = total();
     const open = new Set(nodes);
     for (let node = worstBroker(open); node; node = worstBroker(open)) {

@@ -55,7 +55,7 @@ export function spreadReplicasByTopic(
     return false;
   };
   // Repeat, because moves between other brokers may have made a blocked move possible.
-  for (let hasMoved = true; hasMoved; ) {
+  for (let hasMoved = true; hasMoved;) {
     hasMoved = false;
     const open = new Map(destinations.map((to) => [to, new Set(assignment.nodes)]));
     while (open.size > 0) {

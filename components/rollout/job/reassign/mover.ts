@@ -25,7 +25,6 @@ import {
   retryUntilDeadline,
   TransientError,
 } from "../../../../kafka/client/retry.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 
@@ -170,7 +169,7 @@ async function alterReassignments(
   target: (move: PartitionMove) => number[] | null,
 ): Promise<void> {
   for (const batch of chunkBySize(moves, PARTITIONS_PER_REQUEST)) {
-    const topics = [...groupBy(batch, ({ topic }) => topic)].map(([name, topicMoves]) => ({
+    const topics = [...Map.groupBy(batch, ({ topic }) => topic)].map(([name, topicMoves]) => ({
       name,
       partitions: topicMoves.map((move) => ({ partitionIndex: move.partition, replicas: target(move) })),
     }));

@@ -6,7 +6,6 @@
 import { formatTopicPartition } from "../../../../kafka/admin/clusterState.ts";
 import { addedReplicaIds, type PartitionLoad, type PartitionMove } from "../../../../kafka/admin/placement.ts";
 import { MAX_THROTTLED_PARTITIONS } from "../../../../kafka/admin/throttledReplicas.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 
@@ -26,7 +25,7 @@ export class ReplicationThrottleBudget {
 
   constructor(partitions: readonly PartitionLoad[]) {
     this.#partitions = new Map(partitions.map((entry) => [formatTopicPartition(entry.topic, entry.partition), entry]));
-    this.#topics = groupBy(partitions, ({ topic }) => topic);
+    this.#topics = Map.groupBy(partitions, ({ topic }) => topic);
   }
 
   /** Returns the traffic that would reach or exceed the rate if these moves ran at the same time, highest first. */
@@ -36,7 +35,7 @@ export class ReplicationThrottleBudget {
       totals[direction].set(broker, (totals[direction].get(broker) ?? 0) + bytes);
     };
     const copies = moves.filter((move) => addedReplicaIds(move).length > 0);
-    for (const [topic, topicMoves] of groupBy(copies, (move) => move.topic)) {
+    for (const [topic, topicMoves] of Map.groupBy(copies, (move) => move.topic)) {
       // If a topic's moves do not fit in a list, all of its replicas are throttled.
       const isWholeTopicThrottled = topicMoves.length > MAX_THROTTLED_PARTITIONS;
       const byPartition = new Map(topicMoves.map((move) => [move.partition, move]));

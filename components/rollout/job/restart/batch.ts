@@ -3,7 +3,6 @@
  * most one replica, however the replicas were placed.
  */
 import type { PartitionState } from "../../../../kafka/admin/clusterState.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 
 export interface BatchCandidate {
   readonly id: number;
@@ -26,7 +25,7 @@ export function indexPartitionsByBroker(partitions: readonly PartitionState[]): 
 
 /** Puts the zone with the fewest candidates first, so that a zone is finished before the next one begins. */
 export const orderByZone = <T extends BatchCandidate>(candidates: readonly T[]): T[] =>
-  [...groupBy(candidates, ({ rack }) => rack).values()].sort((a, b) => a.length - b.length).flat();
+  [...Map.groupBy(candidates, ({ rack }) => rack).values()].sort((a, b) => a.length - b.length).flat();
 
 /**
  * Returns `first`, followed by the brokers of its zone that can stop together with it.

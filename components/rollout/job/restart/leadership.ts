@@ -14,7 +14,6 @@ import {
 import { readBrokerVolume } from "../../../../kafka/admin/logDirs.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { LeaseLostError } from "../../../shared/runtime/lease.ts";
 import { electLeaders, needingPreferredElection } from "../settle/leaders.ts";
 
@@ -43,7 +42,7 @@ export async function returnLeadership(cluster: KafkaClusterClient, say: (line: 
   let hasElected = false;
   const attempt = async (): Promise<void> => {
     const { brokers, partitions } = await readPlacement(cluster);
-    const byLeader = groupBy(needingPreferredElection(partitions), ({ replicas: [preferred] }) => preferred);
+    const byLeader = Map.groupBy(needingPreferredElection(partitions), ({ replicas: [preferred] }) => preferred);
     const queues: PartitionState[][] = [];
     // One broker at a time, because the answers of all brokers together may not fit into the Job's memory.
     for (const broker of brokers.filter(({ id }) => byLeader.has(id)))

@@ -9,7 +9,6 @@ import {
   retryUntilDeadline,
   TransientError,
 } from "../../../../kafka/client/retry.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 
 const PARTITIONS_PER_REQUEST = 1_000;
 const NOT_NEEDED = 84;
@@ -43,7 +42,7 @@ export async function electLeaders(cluster: KafkaClusterClient, partitions: read
 }
 
 async function electBatch(cluster: KafkaClusterClient, batch: readonly TopicPartition[]): Promise<void> {
-  const topics = [...groupBy(batch, ({ topic }) => topic)];
+  const topics = [...Map.groupBy(batch, ({ topic }) => topic)];
   const request = topics.map(([name, topicPartitions]) => ({
     name,
     partitions: topicPartitions.map(({ partition }) => partition),

@@ -1,6 +1,6 @@
 /**
  * Builds the jar with which Kafka 3.9 writes JSON logs. Run it with `node components/shared/logs/reload4j/make.ts`. It
- * needs Maven, JDK 17 and, on the first run, access to Maven Central. The jar is committed, so deploying needs none of
+ * needs Maven, JDK 25 and, on the first run, access to Maven Central. The jar is committed, so deploying needs none of
  * these. An optional argument gives another folder for the jar.
  */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";

@@ -1,7 +1,6 @@
 /** Answers the restart loop's requests to Kafka from the state of the simulated pods (see simulatedNodes.ts). */
 
 import { TransientError } from "../../../../kafka/client/retry.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 
 /** The ids of the nodes in each state that Kafka can see. */
 export interface NodeIdsByState {
@@ -55,7 +54,7 @@ export class SimulatedKafka {
       const pairs = [...this.topics.values()]
         .flat()
         .flatMap((replicas) => replicas.map((each) => ({ each, replicas })));
-      this.#indexed = { topics: this.topics, size: this.topics.size, byNode: groupBy(pairs, ({ each }) => each) };
+      this.#indexed = { topics: this.topics, size: this.topics.size, byNode: Map.groupBy(pairs, ({ each }) => each) };
     }
     return new Set(this.#indexed.byNode.get(id)?.flatMap(({ replicas }) => replicas));
   }

@@ -21,7 +21,6 @@ import type {
 } from "../../../../components/shared/runtime/apiServer.ts";
 import { NO_LEASE, type OperationsLease } from "../../../../components/shared/runtime/lease.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
-import { groupBy } from "../../../../kafka/values/lists.ts";
 import { type NodeIdsByState, SimulatedKafka } from "./simulatedKafka.ts";
 import { listSecret, podTemplate, SimulatedSet } from "./simulatedSets.ts";
 
@@ -199,7 +198,7 @@ export class SimulatedNodes {
 
   /** The pods that the loop has stopped in the same second. */
   get batches(): string[][] {
-    return [...groupBy(this.stops, ({ at }) => at).values()].map((stops) => stops.map(({ name }) => name));
+    return [...Map.groupBy(this.stops, ({ at }) => at).values()].map((stops) => stops.map(({ name }) => name));
   }
 
   get unhealthy(): string[] {

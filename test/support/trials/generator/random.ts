@@ -1,13 +1,17 @@
 /** Draws values from fast-check one at a time, because the next step of a trial depends on what has happened so far. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export class Random {
   readonly #generate: fc.GeneratorValue;
 
-  constructor(seed: number) {
-    const [generate] = fc.sample(fc.noBias(fc.gen()), { seed, numRuns: 1 });
-    if (generate === undefined) throw new Error("fast-check returned no generator.");
+  private constructor(generate: fc.GeneratorValue) {
     this.#generate = generate;
+  }
+
+  static async fromSeed(seed: number): Promise<Random> {
+    const [generate] = await fc.sample(fc.noBias(fc.gen()), { seed, numRuns: 1 });
+    if (generate === undefined) throw new Error("fast-check returned no generator.");
+    return new Random(generate);
   }
 
   integer(min: number, max: number): number {

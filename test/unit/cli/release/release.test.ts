@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import {
-  cpSync,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -80,20 +79,6 @@ describe("releases", function () {
   });
   afterEach(() => {
     rmSync(home, { recursive: true, force: true });
-  });
-
-  it("load compiled files on a Node.js without the compile cache, such as 20", () => {
-    write(home, { "package/made.js": 'console.log("loaded");' });
-    cpSync(projectPath("deploy", "load.mjs"), join(home, "package", "deploy", "load.mjs"));
-    const script = `
-      import module from "node:module";
-      import { load } from "./package/deploy/load.mjs";
-      delete module.enableCompileCache;
-      delete module.registerHooks;
-      await load("made");`;
-    const args = ["--input-type=module", "-e", script];
-    const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: home, encoding: "utf8" });
-    assert.equal(stdout, "loaded\n", stderr);
   });
 
   describe("`npm run release`", () => {

@@ -84,7 +84,7 @@ describe("the disk guard's throttle", () => {
       for (const gib of [5, 7, 12]) {
         const [fake, guard] = [new DiskGuardCluster(), newGuard()];
         let free = gib * GIB;
-        for (let now = 0; free > 0 && currentDiskGuardProducerRate(fake.quotas) === undefined; ) {
+        for (let now = 0; free > 0 && currentDiskGuardProducerRate(fake.quotas) === undefined;) {
           free = gib * GIB - (Math.max(0, now - startMs) / 1000) * 250 * MIB;
           fake.volumes.set(0, { total: 20 * GIB, free });
           now += await guard.look(fake.cluster, now);
@@ -102,7 +102,7 @@ describe("the disk guard's throttle", () => {
   it("starts within half a second of the threshold if a volume fills steadily at 1 GiB/s", async () => {
     const [fake, guard] = [new DiskGuardCluster(), newGuard()];
     let free = 90 * GIB;
-    for (let now = 0; free > 0 && currentDiskGuardProducerRate(fake.quotas) === undefined; ) {
+    for (let now = 0; free > 0 && currentDiskGuardProducerRate(fake.quotas) === undefined;) {
       free = (90 - now / 1000) * GIB;
       fake.volumes.set(0, { total: 100 * GIB, free });
       now += await guard.look(fake.cluster, now);

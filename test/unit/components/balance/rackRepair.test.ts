@@ -1,6 +1,6 @@
 /** Tests how a rebalance repairs partitions that have too many replicas in one rack. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createBalanceGoals } from "../../../../components/balance/job/goals.ts";
 import { formatBalancePlan } from "../../../../components/balance/job/table.ts";
 import { canMoveReplica, ReplicaAssignment } from "../../../../components/rollout/job/planner/assignment.ts";
@@ -38,7 +38,7 @@ const racksPerPartition = (fake: FakeBrokers): number[] =>
   [...fake.partitions.values()].map(({ replicas }) => new Set(replicas.map((id) => fake.racks.get(id))).size);
 
 describe("the repair of the spread over racks", () => {
-  it("puts each partition of any cluster into as many racks as possible, with the fewest copies", () => {
+  it("puts each partition of any cluster into as many racks as possible, with the fewest copies", async () => {
     const property = fc.property(arbitraryFilledClusters, ({ brokers: found, placements }) => {
       const brokers = found.map((broker) => ({ ...broker, capacity: 2 ** 50 }));
       const racks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size;
@@ -57,7 +57,7 @@ describe("the repair of the spread over racks", () => {
         few.reduce((sum, partition) => sum + missingRacks(partition), 0),
       );
     });
-    fc.assert(property, { numRuns: propertyRunCount(500) });
+    await fc.assert(property, { numRuns: propertyRunCount(500) });
   });
 
   it("evens out a partition that is already in every rack, and balancing does not undo that", () => {

@@ -1,6 +1,6 @@
 /** Tests the agent's logic for resuming clients on another cluster, without a connection to any cluster. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { mirrorMakerConnectors } from "../../../../components/mirrorMaker/flows.ts";
 import { computeTopicDataLoss, reportDataLoss } from "../../../../components/mirrorMaker/job/dataLoss.ts";
 import {
@@ -91,7 +91,7 @@ describe("the comparison of a partition with its mirror", () => {
     });
     const copyOf = (records: readonly MemoryLogRecord[], again: number) => [...records, ...records.slice(-again)];
     await fc.assert(
-      fc.asyncProperty(values, fc.nat({ max: 3 }), fc.nat(), async (records, again, pick) => {
+      fc.property(values, fc.nat({ max: 3 }), fc.nat(), async (records, again, pick) => {
         const source = memoryLog(records, 100);
         const copy = memoryLog(again === 0 ? records : copyOf(records, again));
         const index = pick % records.length;

@@ -204,8 +204,8 @@ describe("network policies", () => {
       };
     });
 
-  it("allow traffic from any source only on the external port, and contain no empty rules", () => {
-    fc.assert(
+  it("allow traffic from any source only on the external port, and contain no empty rules", async () => {
+    await fc.assert(
       fc.property(arbitraryStack, (input) => {
         for (const { name, spec } of buildNetworkPolicies(input)) {
           for (const { from, ports } of spec.ingress ?? []) {
@@ -220,8 +220,8 @@ describe("network policies", () => {
     );
   });
 
-  it("block other namespaces from brokers and ZooKeeper, and leave other apps in a shared namespace reachable", () => {
-    fc.assert(
+  it("block other namespaces from brokers and ZooKeeper, and leave other apps in a shared namespace reachable", async () => {
+    await fc.assert(
       fc.property(arbitraryStack, fc.integer({ min: 1, max: 65_535 }), (input, port) => {
         const policies = rendered(input);
         const facts = migrationPhaseLayout(input.coordination);

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   renewalCheckSchedule,
   renewalRestartDelays,
@@ -61,11 +61,11 @@ describe("restarts for renewed certificates", () => {
     assert.deepEqual(names(security("scram"), members, onZooKeeper), []);
   });
 
-  it("R-TLS-03 happen before the old certificate expires, even if it was renewed late", () => {
+  it("R-TLS-03 happen before the old certificate expires, even if it was renewed late", async () => {
     assert.deepEqual(renewalRestartDelays(30 * DAY), { grace: 3 * DAY, settle: 1.25 * HOUR });
     const edges = [30 * DAY, 6 * DAY, 6 * DAY - 1, 6 * HOUR, 6 * HOUR - 1].map(renewalCheckSchedule);
     assert.deepEqual(edges, ["43 3 * * *", "43 3 * * *", "43 * * * *", "43 * * * *", "*/5 * * * *"]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: HOUR, max: 365 * DAY }), (renewBefore) => {
         const { grace, settle } = renewalRestartDelays(renewBefore);
         assert.ok(settle <= grace);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import type { V1PersistentVolumeClaimStatus } from "@kubernetes/client-node";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expandClaims } from "../../../../components/rollout/job/volumes/grow.ts";
 import type { VolumeClaimClient } from "../../../../components/rollout/job/volumes/kubernetes.ts";
 import type { ApiJson } from "../../../../components/shared/runtime/apiObjects.ts";
@@ -65,9 +65,9 @@ describe("the expansion of claims", () => {
     );
   });
 
-  it("is requested if and only if a bound claim requests less than the declared size", () => {
+  it("is requested if and only if a bound claim requests less than the declared size", async () => {
     const sizes = fc.integer({ min: 1, max: 4096 }).map((mebi) => `${mebi}Mi`);
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, sizes, fc.constantFrom("Bound", "Pending", "Lost"), (asked, size, phase) => {
         const step = nextClaimExpansionStep({ name: "c", size }, claim(asked, asked, { phase }));
         const less = (parseQuantityBytes(asked) ?? 0) < (parseQuantityBytes(size) ?? 0);

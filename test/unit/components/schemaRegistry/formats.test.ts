@@ -124,7 +124,10 @@ const INVALID: Record<string, readonly [Schemas, RegExp]> = {
     /at line 3, .*rename it to B_UNKNOWN/,
   ],
   "an enum without values": [{ a: "enum A {}" }, /has no values/],
-  "a field at the end of a reserved range": [{ a: proto("message A { reserved 2 to 5; int32 a = 5; }") }, /reserves/],
+  "a field at the end of a reserved range": [
+    { a: proto("message A { reserved 2 to 5; int32 a = 5; }") },
+    /5 is reserved/,
+  ],
   "a field whose name is reserved later": [{ a: proto('message A { int32 a = 1; reserved "a"; }') }, /reserves/],
   "a default value in proto3": [{ a: proto("message A { int32 a = 1 [default = 2]; }") }, /remove the default/],
   "a method with an unknown type": [

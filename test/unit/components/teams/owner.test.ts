@@ -1,6 +1,6 @@
 /** Tests that no name has two owners, and that no ACL grants access to another team's resources. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { toStackUserEntry } from "../../../../components/teams/request/items.ts";
 import { createTeamOwnerLookup, findTeamConflicts, type Team } from "../../../../components/teams/request/owner.ts";
 import { validateTeamRequest } from "../../../../components/teams/request/rules.ts";
@@ -32,8 +32,8 @@ const grantOf = (role: ReturnType<typeof toStackUserEntry>["roles"][number]): Ro
 });
 
 describe("a team", () => {
-  it("is the only owner of its names, and an exact name takes precedence over a prefix", () => {
-    fc.assert(
+  it("is the only owner of its names, and an exact name takes precedence over a prefix", async () => {
+    await fc.assert(
       fc.property(teams, part, (all, name) => {
         const single = all.filter((one) => has(one, name).single);
         const begun = all.filter((one) => has(one, name).begun);
@@ -44,7 +44,7 @@ describe("a team", () => {
     );
   });
 
-  it("cannot declare or get ACLs on another team's unshared names, whatever it requests", () => {
+  it("cannot declare or get ACLs on another team's unshared names, whatever it requests", async () => {
     const user = fc.record({
       reads: fc.array(part, { maxLength: 2 }),
       writes: fc.array(part, { maxLength: 2 }),
@@ -60,7 +60,7 @@ describe("a team", () => {
       topics: fc.dictionary(part, fc.constant({}), { maxKeys: 3 }),
       users: fc.record({ app: user }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(teams, asked, asked, (all, first, second) => {
         const requests = { t0: first, t1: second };
         const taken = all.flatMap(({ names, prefixes }) => [...names, ...prefixes.map((begin) => `${begin}a`)]);

@@ -1,6 +1,6 @@
 /** Tests that any request text is either parsed completely, or rejected with a line, a key and a remedy. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { mergeTeamRequests, parseTeamRequest } from "../../../../components/teams/request/request.ts";
 import { requestValueProblems } from "../../../../components/teams/request/valueRules.ts";
 import { anyCharacter } from "../../../support/generators/anyCharacter.ts";
@@ -155,8 +155,8 @@ users:
     assert.equal(Object.keys(request(`topics:\n${many}`).topics).length, 15_000);
   });
 
-  it("never make the parser throw, and may use names such as __proto__", () => {
-    fc.assert(
+  it("never make the parser throw, and may use names such as __proto__", async () => {
+    await fc.assert(
       fc.property(
         fc.string({ unit: anyCharacter, maxLength: 60 }),
         (text) => parseTeamRequest(text).problems.length >= 0,

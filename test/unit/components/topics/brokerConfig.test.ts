@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { prepareDynamicQuorum } from "../../../../components/rollout/job/settle/prepareQuorum.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 import { parseBrokerConfigFile, renderBrokerConfigFile } from "../../../../components/topics/brokerConfigFile.ts";
@@ -162,9 +162,9 @@ describe("reconciling the broker configuration", () => {
     assert.ok(!pools.includes("message.max.bytes"));
   });
 
-  it("reaches any thread count by at most doubling or halving it in each step", () => {
+  it("reaches any thread count by at most doubling or halving it in each step", async () => {
     const size = fc.integer({ min: 1, max: 5_000 });
-    fc.assert(
+    await fc.assert(
       fc.property(size, size, (start, goal) => {
         let now = start;
         for (let step = 0; now !== goal; step += 1) {

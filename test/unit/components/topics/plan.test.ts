@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatReconcileAction, formatReconcileSummary } from "../../../../components/topics/job/format.ts";
 import {
   type ActualTopic,
@@ -213,8 +213,8 @@ describe("topic plan, for any desired and actual topics", () => {
     )
     .map((topics) => cluster(...topics));
 
-  it("produces the desired topics when it is applied, after which the next plan is empty", () => {
-    fc.assert(
+  it("produces the desired topics when it is applied, after which the next plan is empty", async () => {
+    await fc.assert(
       fc.property(desired, actual, (specs, topics) => {
         const plan = planTopics(specs, topics);
         fc.pre(!plan.actions.some((action) => action.kind === "refuse"));
@@ -230,8 +230,8 @@ describe("topic plan, for any desired and actual topics", () => {
     );
   });
 
-  it("R-TOP-11 never deletes, recreates or shrinks without that topic's opt-in", () => {
-    fc.assert(
+  it("R-TOP-11 never deletes, recreates or shrinks without that topic's opt-in", async () => {
+    await fc.assert(
       fc.property(desired, actual, (specs, topics) => {
         const { actions } = planTopics(specs, topics);
         const optIn = new Map(specs.map((spec) => [spec.name, spec]));
@@ -244,8 +244,8 @@ describe("topic plan, for any desired and actual topics", () => {
     );
   });
 
-  it("touches declared topics only", () => {
-    fc.assert(
+  it("touches declared topics only", async () => {
+    await fc.assert(
       fc.property(desired, actual, (specs, topics) => {
         const { actions, unmanaged } = planTopics(specs, topics);
         const declared = new Set(specs.map((spec) => spec.name));

@@ -1,6 +1,6 @@
 /** Follows certificate users from the stack file to Kafka's ACLs and quotas, and through a restore from a backup. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { platformAccess } from "../../../../components/access.ts";
 import { METADATA_KINDS, type MetadataSnapshot } from "../../../../components/backup/job/metadata/format.ts";
 import { planMetadataRestore } from "../../../../components/backup/job/metadata/plan.ts";
@@ -187,10 +187,10 @@ describe("a subject in the user file", () => {
     assert.equal(renderUserFile(user(BILLING)), `${line}\n`);
   });
 
-  it("is read back unchanged, and cannot add a line", () => {
+  it("is read back unchanged, and cannot add a line", async () => {
     const awkward = fc.constantFrom(" ", "%", "%20", "\nlogin admin\n", "\u2028", "ü", "😀", "*", "\\", ",", "=");
     const subjects = fc.array(fc.oneof(awkward, fc.string())).map((parts) => parts.join(""));
-    fc.assert(
+    await fc.assert(
       fc.property(subjects, (subject) => {
         const spec = user(`dn:company:CN=${subject}`);
         assert.deepEqual(parseUserFile("billing", renderUserFile(spec)), spec);

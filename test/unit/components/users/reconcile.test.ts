@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { applyAccessPlan } from "../../../../components/users/job/apply.ts";
 import { type ActualAccess, planAccessChanges } from "../../../../components/users/job/plan.ts";
 import { type Acl, type AclPatternType, formatAcl } from "../../../../kafka/access/acl.ts";
@@ -100,11 +100,11 @@ describe("DENY ACLs", () => {
     return { ...found, credentials, fitting, acls };
   }
 
-  it("survive every deployment if they were created manually, and are removed with their declaration otherwise", () => {
+  it("survive every deployment if they were created manually, and are removed with their declaration otherwise", async () => {
     const name = fc.constantFrom("*", "orders", "carts");
     const names = fc.uniqueArray(name, { maxLength: 3 });
     const state = fc.constantFrom("present", "locked", "absent");
-    fc.assert(
+    await fc.assert(
       fc.property(names, fc.array(fc.record({ denied: names, state }), { maxLength: 5 }), (byHand, ups) => {
         let found: ActualAccess = { ...NOTHING, acls: new Map([["shop", byHand.map(denies)]]) };
         const declared = new Set(ups.flatMap((one) => (one.state === "absent" ? [] : one.denied)));

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DataLossNotAllowedError } from "../../../../cli/commands/confirm.ts";
 import { assertDataLossAllowed } from "../../../../cli/commands/engine/up.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
@@ -80,7 +80,7 @@ describe("the plan that the program hands over", () => {
   });
 
   it("is decided on and shown unchanged, whatever the variables contain and whatever topics and users are called", async () => {
-    const property = fc.asyncProperty(arbitraryCase(), async ({ plan, names, env }) => {
+    const property = fc.property(arbitraryCase(), async ({ plan, names, env }) => {
       project.useEngine({ plans: () => [plan] });
       const options = { ...project.options, env: { ...env, ...project.options.env } };
       const { result } = await runOperation("shop", "preview", options, (stack, engine) => stack.preview(engine));

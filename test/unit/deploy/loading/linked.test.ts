@@ -20,7 +20,7 @@ import { promisify } from "node:util";
 import { bundleCacheDir } from "../../../../agent/bundleCache.ts";
 import { projectPath } from "../../../support/paths.ts";
 
-const LOADER_FILES = ["deploy/load.mjs", "tools/link", "agent/bundleCache.ts"];
+const LOADER_FILES = ["deploy/load.mjs", "tools/link", "agent/bundleCache.ts", "agent/kafkaLibrary.ts"];
 const KAFKA_CLIENT = "node_modules/@platformatic/kafka";
 
 const SOURCES = {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { platformUserAcls } from "../../../../components/users/platformAcls.ts";
 import {
   ACL_OPERATIONS,
@@ -56,8 +56,8 @@ describe("access control entries", () => {
     assert.deepEqual(texts, full);
   });
 
-  it("survive formatting and parsing, whatever characters their names contain", () => {
-    fc.assert(
+  it("survive formatting and parsing, whatever characters their names contain", async () => {
+    await fc.assert(
       fc.property(acl, (entry) => {
         const line = formatAcl(entry);
         assert.ok(!/[\r\n]/.test(line), line);
@@ -114,8 +114,8 @@ describe("the ACLs of roles", () => {
     ]);
   });
 
-  it("do not depend on the order or repetition of roles, and contain no duplicates", () => {
-    fc.assert(
+  it("do not depend on the order or repetition of roles, and contain no duplicates", async () => {
+    await fc.assert(
       fc.property(fc.array(grant, { maxLength: 4 }), (grants) => {
         const first = deriveAcls(grants);
         assert.deepEqual(deriveAcls([...grants].reverse()), first);
@@ -125,8 +125,8 @@ describe("the ACLs of roles", () => {
     );
   });
 
-  it("never include a wildcard name, the cluster resource or the operation All", () => {
-    fc.assert(
+  it("never include a wildcard name, the cluster resource or the operation All", async () => {
+    await fc.assert(
       fc.property(fc.array(grant, { maxLength: 4 }), (grants) => {
         const given = new Set(grants.flatMap((one) => Object.values(one).flat()));
         for (const { operation, resource, name } of deriveAcls(grants)) {
@@ -175,8 +175,8 @@ describe("a user's file", () => {
       .map((quotas) => ({ ...quotas })),
   });
 
-  it("is read back as it was written", () => {
-    fc.assert(
+  it("is read back as it was written", async () => {
+    await fc.assert(
       fc.property(user, (spec) => {
         const again = parseUserFile(spec.name, renderUserFile(spec));
         assert.deepEqual({ ...again, acls: uniqueSortedAcls(again.acls) }, spec);

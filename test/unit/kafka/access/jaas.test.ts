@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { formatJaasConfig } from "../../../../kafka/access/jaas.ts";
 import { parseJaasOptions, parseJavaProperties } from "../../../../kafka/access/parseJava.ts";
 import { formatPropertyLine } from "../../../../kafka/properties.ts";
@@ -11,8 +11,8 @@ describe("credentials in Java's formats", () => {
     fc.constantFrom('a"b', "a\\b", "${env:HOME}", " blank ", "ü§😀", "a\nb", "x;y", "0\u00001"),
   );
 
-  it("keep any username and password through formatting and parsing of a JAAS line", () => {
-    fc.assert(
+  it("keep any username and password through formatting and parsing of a JAAS line", async () => {
+    await fc.assert(
       fc.property(anything, anything, (username, password) => {
         const line = formatJaasConfig("SCRAM-SHA-512", { username, password });
         assert.ok(!/[\r\n]/.test(line));
@@ -21,8 +21,8 @@ describe("credentials in Java's formats", () => {
     );
   });
 
-  it("keep any key and value through formatting and parsing of properties, which are plain ASCII", () => {
-    fc.assert(
+  it("keep any key and value through formatting and parsing of properties, which are plain ASCII", async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.string({ unit: anyCharacter, minLength: 1 }), anything)), (entries) => {
         const text = entries.map((entry) => `${formatPropertyLine(entry)}\n`).join("");
         assert.ok(/^[\n -~]*$/.test(text));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { kafkaSchema } from "../../../../components/brokers/settings.ts";
 import {
   findBrokerConfigKey,
@@ -66,9 +66,9 @@ describe("catalogue of configuration keys", () => {
     assert.deepEqual(suggestConfigKeys("4.3.1", "completely.different.thing"), []);
   });
 
-  it("suggests a known key for any key that lacks one character", () => {
+  it("suggests a known key for any key that lacks one character", async () => {
     const keys = knownConfigKeys("4.3.1", "broker");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...keys), fc.nat(), (key, at) => {
         const cut = at % key.length;
         assert.ok(suggestConfigKeys("4.3.1", key.slice(0, cut) + key.slice(cut + 1)).length > 0);
@@ -139,10 +139,10 @@ describe("the choices of kafka.compression", () => {
 });
 
 describe("edit distance", () => {
-  it("is a metric that counts a swap of neighbours as one", () => {
+  it("is a metric that counts a swap of neighbours as one", async () => {
     assert.equal(editDistance("retention", "retnetion"), 1);
     const word = fc.string({ maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, word, (a, b) => {
         assert.equal(editDistance(a, b), editDistance(b, a));
         assert.equal(editDistance(a, b) === 0, a === b);

@@ -17,7 +17,7 @@ const VERSIONS = Buffer.from([0, 0, 2, 0, 18, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0]);
 
 /** Sends the ApiVersions response to every request. */
 function answer(socket: Socket): void {
-  socket.on("data", (request) => {
+  socket.on("data", (request: Buffer) => {
     const size = Buffer.from([0, 0, 0, 4 + VERSIONS.length]);
     socket.write(Buffer.concat([size, request.subarray(8, 12), VERSIONS]));
   });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isRestartOnlyBrokerKey } from "../../../../components/brokers/config/restartOnlyKeys.ts";
 import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
@@ -82,7 +82,7 @@ describe("a deployment of any setting outside the maintenance windows", function
     const urgent: SettingsInput = { kafka: { retention: "30d" }, users: { items: { partner: { state: "locked" } } } };
     const outcomes = new Set<string>();
     await fc.assert(
-      fc.asyncProperty(edits, edits, fc.boolean(), fc.boolean(), async (first, second, isUrgent, hasRestarted) => {
+      fc.property(edits, edits, fc.boolean(), fc.boolean(), async (first, second, isUrgent, hasRestarted) => {
         const failed = applyAll(merge(FULL, isUrgent ? urgent : {}, { kafka: { heap: "850m" } }), first);
         const input = applyAll(merge(failed, HEAP), second);
         const { settings } = load(failed);

@@ -1,6 +1,6 @@
 /** Tests that any stack file either loads into consistent settings, or is rejected by rules with an id. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { DEFAULT_SETTINGS } from "../../../../components/defaults.ts";
 import {
   formatSettingPath,
@@ -94,8 +94,8 @@ const isRefused = (result: LoadedSettings | readonly SettingsProblem[]): result 
   Array.isArray(result);
 
 describe("settings from arbitrary input", () => {
-  it("either load or are refused by known rules, with a path, found value, expected value and remedy", () => {
-    fc.assert(
+  it("either load or are refused by known rules, with a path, found value, expected value and remedy", async () => {
+    await fc.assert(
       fc.property(stackFile, (input) => {
         const result = attempt(input);
         const problems = isRefused(result) ? result : result.warnings;
@@ -110,9 +110,9 @@ describe("settings from arbitrary input", () => {
     );
   }).timeout(240_000);
 
-  it("have consistent partition and replication values if they load", () => {
+  it("have consistent partition and replication values if they load", async () => {
     let loaded = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.record({
           replicas: fc.integer({ min: 1, max: 7 }),
@@ -146,11 +146,11 @@ describe("settings from arbitrary input", () => {
     assert.ok(loaded > propertyRunCount(30), `only ${loaded} of ${propertyRunCount(300)} inputs loaded`);
   }).timeout(240_000);
 
-  it("cause the same problems through --set as through the stack file", () => {
+  it("cause the same problems through --set as through the stack file", async () => {
     const below = mergeSettingsLayers(buildSettingsLayers({ preset: "selfmonitor", environment: "prod" }));
     for (const [path] of listLeafValues(below))
       assert.deepEqual(parseSetFlagPath(formatSettingPath(path), below), path);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...PATHS), value, (path, changed) => {
         const base = { preset: "selfmonitor", environment: "prod" };
         fc.pre(!["preset", "environment"].includes(path[0] ?? ""));

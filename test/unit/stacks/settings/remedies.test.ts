@@ -1,6 +1,6 @@
 /** Tests that the assignments in remedies are valid input and make progress, on stack files with plausible values. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseSetOverrides } from "../../../../cli/commands/settingsFlags.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { omitAtPath, parseSettingPath } from "../../../../components/shared/settings/path.ts";
@@ -46,9 +46,9 @@ describe("suggested remedies", () => {
     assert.match(problem?.remedy ?? "", /kafka\.heap=320m,/);
   });
 
-  it("fix the problem that they are suggested for", () => {
+  it("fix the problem that they are suggested for", async () => {
     let tried = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(plausibleSettings, (input) => {
         for (const problem of settingsProblems(input)) {
           const stack = withoutRemoved(input, problem);
@@ -66,8 +66,8 @@ describe("suggested remedies", () => {
     assert.ok(tried > 40, `${tried} remedies say what to set`);
   }).timeout(240_000);
 
-  it("never lead back to earlier settings when they are applied one after another", () => {
-    fc.assert(
+  it("never lead back to earlier settings when they are applied one after another", async () => {
+    await fc.assert(
       // If there are several remedies, follow either the first or the last.
       fc.property(plausibleSettings, fc.constantFrom(0, -1), (input, which) => {
         let stack = input;

@@ -1,6 +1,6 @@
 /** Tests that a mistake in thousands of entries is found in linear time, and is reported in a few lines. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { parseBlockingRuleViolations } from "../../../../cli/release/parseProblems.ts";
 import { matchesWholeName } from "../../../../components/mirrorMaker/filters.ts";
 import { createPatternMatcher } from "../../../../components/mirrorMaker/patternMatcher.ts";
@@ -63,9 +63,9 @@ describe("many similar problems", () => {
 });
 
 describe("an index of names", () => {
-  it("suggests the same name as a comparison with every name", () => {
+  it("suggests the same name as a comparison with every name", async () => {
     const word = fc.string({ unit: fc.constantFrom("a", "b", "B", "c", "."), maxLength: 12 });
-    fc.assert(
+    await fc.assert(
       fc.property(word, fc.array(word, { maxLength: 30 }), (typed, names) => {
         assert.equal(createNameIndex(names).findClosest(typed), suggestSimilarWords(typed, names)[0]);
       }),
@@ -87,9 +87,9 @@ describe("a list of patterns", () => {
   const text = (...units: string[]) => fc.string({ unit: fc.constantFrom(...units), maxLength: 5 });
   const name = text("a", "b", ".");
 
-  it("matches the same names as its regular expressions", () => {
+  it("matches the same names as its regular expressions", async () => {
     const pattern = text("a", "b", ".", "\\.", "*", "?", "+", "|", "{0}", "[ab]", "(", ")");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(pattern, { maxLength: 4 }), name, (patterns, topic) => {
         const expected = patterns.some((one) => matchesWholeName(one, topic));
         assert.equal(createPatternMatcher(patterns)(topic), expected);
@@ -102,8 +102,8 @@ describe("a list of patterns", () => {
     assert.equal(matchesWholeName("a)|(b", "ax"), false);
   });
 
-  it("expands a glob to the same names as a regular expression", () => {
-    fc.assert(
+  it("expands a glob to the same names as a regular expression", async () => {
+    await fc.assert(
       fc.property(text("a", "b", "*"), name, (glob, topic) => {
         const matches = glob.includes("*") && topic !== "" && matchesWholeName(glob.replaceAll("*", ".*"), topic);
         assert.equal(createGlobExpander([topic])(glob), matches ? topic : undefined);

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Settings } from "../../../../components/settings.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import {
@@ -29,12 +29,12 @@ describe("the stored form of the applied settings", () => {
     }
   });
 
-  it("preserves keys with dots, spaces, quotes and the names of built-in JavaScript properties", () => {
+  it("preserves keys with dots, spaces, quotes and the names of built-in JavaScript properties", async () => {
     const word = fc.oneof(
       fc.constantFrom("a.b", "__proto__", "constructor", 'say"so', "x[0]", "back\\slash", "a = b"),
       fc.string(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(word, fc.string()), (labels) => {
         const base = settings();
         const back = toAppliedSettings(parseAppliedValues(formatAppliedSettings({ ...base, labels })));

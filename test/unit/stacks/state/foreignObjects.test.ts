@@ -6,7 +6,6 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import zlib from "node:zlib";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { platformPodSelector } from "../../../../components/shared/labels.ts";
 import { formatProblem, SettingsError } from "../../../../components/shared/settings/problem.ts";
@@ -154,19 +153,6 @@ describe("the check for existing objects", () => {
     const [warning] = await assertNoForeignObjects({}, settings(shop(true)), failing, true);
     assert.match(warning?.message ?? "", /answers 500/);
     assert.deepEqual(await assertNoForeignObjects({}, settings(shop(true)), failing, false), []);
-  });
-
-  it("gets a clear lookup error instead of a crash if Node.js cannot load the Kubernetes client", async () => {
-    const own = Object.getOwnPropertyDescriptor(zlib, "createZstdDecompress") ?? {};
-    Reflect.deleteProperty(zlib, "createZstdDecompress");
-    try {
-      await assert.rejects(
-        findOwnersInCluster(settings(shop()), []),
-        /Node\.js [\d.]+ cannot load the Kubernetes client/,
-      );
-    } finally {
-      Object.defineProperty(zlib, "createZstdDecompress", own);
-    }
   });
 });
 

@@ -1,5 +1,5 @@
 /** A connection to a Kafka node that handles one request at a time. */
-import { connect, type Socket } from "node:net";
+import { connect, isIP, type Socket } from "node:net";
 import type { ConnectionOptions } from "node:tls";
 import type { NodeAddress } from "./requests.ts";
 
@@ -59,7 +59,9 @@ export async function openKafkaConnection(
   const secure = tls && { connect: (await import("node:tls")).connect, options: tls() };
   // The local server's certificate may have expired, and this connection is how it is told to load the new certificate.
   const rejectUnauthorized = host !== "localhost";
-  const encrypted = secure?.connect({ ...secure.options, host, port, lookup, servername: host, rejectUnauthorized });
+  // TLS allows no IP address as a server name, and Node.js 26 enforces that.
+  const name = isIP(host) === 0 ? { servername: host } : {};
+  const encrypted = secure?.connect({ ...secure.options, host, port, lookup, ...name, rejectUnauthorized });
   const socket: Socket = encrypted ?? connect({ host, port, lookup });
   const timer = setTimeout(() => {
     abort(new ResponseTimeoutError(timeout));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   brokerProperties,
   clusterWideBrokerConfig,
@@ -44,8 +44,8 @@ describe("server.properties", () => {
     assert.equal(typeof fits, "function");
   });
 
-  it("sets each key once, and only keys that the Kafka version knows, for every version and layout", () => {
-    fc.assert(
+  it("sets each key once, and only keys that the Kafka version knows, for every version and layout", async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         for (const properties of [brokerProperties(input), controllerProperties(input)]) {
           const keys = flattenProperties(properties).map(([key]) => key);
@@ -57,8 +57,8 @@ describe("server.properties", () => {
     );
   });
 
-  it("lets kafka.config override every key except those that the platform manages", () => {
-    fc.assert(
+  it("lets kafka.config override every key except those that the platform manages", async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         const without = broker({ ...input, kafka: { ...input.kafka, config: {} } });
         const all = broker(input);
@@ -68,11 +68,11 @@ describe("server.properties", () => {
     );
   });
 
-  it("R-BRK-29 caps replication factors at the number of brokers, and tolerates one broker being down", () => {
+  it("R-BRK-29 caps replication factors at the number of brokers, and tolerates one broker being down", async () => {
     const one = broker(withKafka({ replicas: 1 }));
     for (const key of [...one.keys()].filter((name) => /replication\.factor$|min\.isr$|min\.insync/.test(name)))
       assert.equal(one.get(key), "1", key);
-    fc.assert(
+    await fc.assert(
       fc.property(anyInput, (input) => {
         const properties = broker(input);
         const factor = Number(properties.get("offsets.topic.replication.factor"));
@@ -165,8 +165,8 @@ describe("server.properties", () => {
     assert.equal(broker(withKafka({ version: "4.0.2" })).get(key), "3");
   });
 
-  it("contains the cluster-wide dynamic configuration on every node, including dedicated controllers", () => {
-    fc.assert(
+  it("contains the cluster-wide dynamic configuration on every node, including dedicated controllers", async () => {
+    await fc.assert(
       fc.property(anyInput, (input) => {
         const wanted = clusterWideBrokerConfig(input);
         for (const properties of [brokerProperties(input), controllerProperties(input)]) {

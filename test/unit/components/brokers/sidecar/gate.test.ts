@@ -1,6 +1,6 @@
 /** Tests the shutdown gate on one node, and on concurrent peers in the orders that a scheduler generates. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import { createSafeShutdownGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
 import type { LocalKafkaNode } from "../../../../../components/brokers/job/sidecar/node.ts";
@@ -29,7 +29,7 @@ describe("the sidecar's shutdown gate", function () {
 
   it("R-BRK-28 never lets nodes stop that together would take a partition below min.insync.replicas", async () => {
     await fc.assert(
-      fc.asyncProperty(gateClusterShapes({ healthy: false }), fc.scheduler(), async (shape, scheduler) => {
+      fc.property(gateClusterShapes({ healthy: false }), fc.scheduler(), async (shape, scheduler) => {
         assert.deepEqual((await play(shape, scheduler)).broken, []);
       }),
       { numRuns: propertyRunCount(1000) },
@@ -38,7 +38,7 @@ describe("the sidecar's shutdown gate", function () {
 
   it("lets the nodes of a healthy cluster stop one after another, without timing out", async () => {
     await fc.assert(
-      fc.asyncProperty(gateClusterShapes({ healthy: true }), fc.scheduler(), async (shape, scheduler) => {
+      fc.property(gateClusterShapes({ healthy: true }), fc.scheduler(), async (shape, scheduler) => {
         const { verdicts, broken } = await play(shape, scheduler);
         assert.deepEqual(broken, []);
         assert.deepEqual(
@@ -52,7 +52,7 @@ describe("the sidecar's shutdown gate", function () {
 
   it("does not time out if all nodes are stopping, even in an unhealthy cluster", async () => {
     await fc.assert(
-      fc.asyncProperty(gateClusterShapes({ healthy: false, spared: 0 }), fc.scheduler(), async (shape, scheduler) => {
+      fc.property(gateClusterShapes({ healthy: false, spared: 0 }), fc.scheduler(), async (shape, scheduler) => {
         const { verdicts } = await play({ ...shape, silent: [] }, scheduler);
         assert.equal(verdicts.size, shape.nodes);
         for (const verdict of verdicts.values()) assert.doesNotMatch(verdict, /timed out/);

@@ -45,10 +45,10 @@ describe("a listener's certificate from an existing Secret", () => {
       it(`with a ${type} key converted to PKCS #8, followed by the chain without other text`, async () => {
         const { key, cert } = issue(["*.corp.test"], undefined, keyOptions);
         const secret = {
-          key: String(createPrivateKey(key).export({ type, format: "pem" })),
+          key: createPrivateKey(key).export({ type, format: "pem" }),
           cert: `subject=kafka\n${cert.trimEnd()}\n\n${authority.cert}`.replaceAll("\n", "\r\n"),
         };
-        const pkcs8 = String(createPrivateKey(key).export({ type: "pkcs8", format: "pem" }));
+        const pkcs8 = createPrivateKey(key).export({ type: "pkcs8", format: "pem" });
         assert.equal(await buildPemKeystore(secret, HOST), pkcs8 + cert + authority.cert);
       });
     }
@@ -79,7 +79,7 @@ describe("a listener's certificate from an existing Secret", () => {
       ["with a truncated key", () => ({ ...valid, key: valid.key.slice(0, 90) }), /expected a private key in tls\.key/],
       [
         "with an encrypted key",
-        () => ({ ...valid, key: String(createPrivateKey(valid.key).export(encrypted)) }),
+        () => ({ ...valid, key: createPrivateKey(valid.key).export(encrypted) }),
         /not encrypted/,
       ],
       [

@@ -1,6 +1,6 @@
 /** Tests the plans for adding and removing brokers when partitions differ in size. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createBalanceGoals } from "../../../../../components/balance/job/goals.ts";
 import { planBalance, planDrain, planScaleUp } from "../../../../../components/rollout/job/planner/plan.ts";
 import { addedReplicaIds, type PartitionLoad, type PartitionMove } from "../../../../../kafka/admin/placement.ts";
@@ -56,8 +56,8 @@ describe("R-OPS-02 plans by size", () => {
     });
   }
 
-  it("keep racks and replication factors in any cluster, and copy large partitions only to new brokers", () => {
-    fc.assert(
+  it("keep racks and replication factors in any cluster, and copy large partitions only to new brokers", async () => {
+    await fc.assert(
       fc.property(
         arbitraryFilledClusters,
         fc.integer({ min: 1, max: 3 }),

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planDrain, planScaleUp } from "../../../../../components/rollout/job/planner/plan.ts";
 import type {
   BrokerCapacity,
@@ -44,8 +44,8 @@ function expectSound(
 
 describe("reassignment plans", () => {
   describe("R-OPS-02 to spread replicas", () => {
-    it("even out brokers without racks to within one replica, with as few copies as possible", () => {
-      fc.assert(
+    it("even out brokers without racks to within one replica, with as few copies as possible", async () => {
+      await fc.assert(
         fc.property(arbitraryClusters, ({ brokers: all, placements }) => {
           const brokers = brokersInRacks(all.length, 0);
           const moves = spreadEmpty(placements, brokers);
@@ -64,8 +64,8 @@ describe("reassignment plans", () => {
       );
     });
 
-    it("never reduce a partition's number of racks, and never make the brokers more uneven", () => {
-      fc.assert(
+    it("never reduce a partition's number of racks, and never make the brokers more uneven", async () => {
+      await fc.assert(
         fc.property(arbitraryClusters, ({ brokers, placements }) => {
           const moves = spreadEmpty(placements, brokers);
           expectSound(placements, moves, brokers);
@@ -129,8 +129,8 @@ describe("reassignment plans", () => {
       return { ...cluster, stay, gone: cluster.brokers.slice(stay.length).map(({ id }) => id) };
     });
 
-    it("empty the removed brokers, move nothing else, and cover as many racks as possible", () => {
-      fc.assert(
+    it("empty the removed brokers, move nothing else, and cover as many racks as possible", async () => {
+      await fc.assert(
         fc.property(drains, ({ placements, stay, gone }) => {
           const { moves, impossible } = planDrain(stay, placements, (id) => gone.includes(id));
           expectSound(placements, moves, stay);
@@ -152,8 +152,8 @@ describe("reassignment plans", () => {
       );
     });
 
-    it("never move a replica to a broker if another eligible broker ends up with two fewer replicas", () => {
-      fc.assert(
+    it("never move a replica to a broker if another eligible broker ends up with two fewer replicas", async () => {
+      await fc.assert(
         fc.property(drains, ({ placements: filled, stay: places, gone }) => {
           const placements = filled.map((one) => ({ ...one, size: 0 }));
           const stay = brokersInRacks(places.length, 0);

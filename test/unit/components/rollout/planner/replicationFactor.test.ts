@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planReplicationFactors } from "../../../../../components/rollout/job/planner/plan.ts";
 import type { PartitionLoad } from "../../../../../kafka/admin/placement.ts";
 import {
@@ -18,7 +18,7 @@ type Held = PartitionLoad & { readonly isr: readonly number[] };
 
 /** Clusters with a random ISR for each partition and a random target replication factor for each topic. */
 const changes = fc
-  .tuple(fc.oneof(arbitraryClusters, arbitraryFilledClusters), fc.infiniteStream(fc.nat(1000)))
+  .tuple(fc.oneof(arbitraryClusters, arbitraryFilledClusters), fc.iterator(fc.nat(1000), { minLength: Infinity }))
   .map(([{ brokers, placements }, deal]) => {
     const next = (): number => deal.next().value as number;
     const held = placements.map((one): Held => {
@@ -35,8 +35,8 @@ const subsets = (ids: readonly number[], size: number): number[][] =>
 const held = (replicas: number[], isr = replicas): Held => ({ ...emptyPartition("a", 0, replicas), isr });
 
 describe("plans that change the replication factor", () => {
-  it("R-OPS-02 reach the requested factor, list partitions with too few brokers, and leave other topics alone", () => {
-    fc.assert(
+  it("R-OPS-02 reach the requested factor, list partitions with too few brokers, and leave other topics alone", async () => {
+    await fc.assert(
       fc.property(changes, ({ brokers, placements, copies }) => {
         copies.delete("t0");
         const { moves, impossible } = planReplicationFactors(brokers, placements, copies);
@@ -56,8 +56,8 @@ describe("plans that change the replication factor", () => {
     );
   });
 
-  it("R-OPS-02 move no existing replica, and resume wherever an earlier run was interrupted", () => {
-    fc.assert(
+  it("R-OPS-02 move no existing replica, and resume wherever an earlier run was interrupted", async () => {
+    await fc.assert(
       fc.property(changes, fc.nat(40), ({ brokers, placements, copies }, done) => {
         const { moves } = planReplicationFactors(brokers, placements, copies);
         for (const { replicas, from } of moves) {
@@ -76,8 +76,8 @@ describe("plans that change the replication factor", () => {
     );
   });
 
-  it("cover as many racks as possible, and keep the preferred leader and an in-sync replica", () => {
-    fc.assert(
+  it("cover as many racks as possible, and keep the preferred leader and an in-sync replica", async () => {
+    await fc.assert(
       fc.property(changes, ({ brokers, placements, copies }) => {
         const { moves } = planReplicationFactors(brokers, placements, copies);
         const all = new Set(brokers.map(({ rack }) => rack).filter((rack) => rack !== null)).size;
@@ -107,8 +107,8 @@ describe("plans that change the replication factor", () => {
     );
   });
 
-  it("never add a replica to a broker if another eligible broker ends up with two fewer replicas", () => {
-    fc.assert(
+  it("never add a replica to a broker if another eligible broker ends up with two fewer replicas", async () => {
+    await fc.assert(
       fc.property(changes, ({ brokers: places, placements: filled, copies }) => {
         const brokers = brokersInRacks(places.length, 0);
         const placements = filled.map((one) => ({ ...one, size: 0 }));

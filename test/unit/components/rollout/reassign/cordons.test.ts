@@ -1,6 +1,6 @@
 /** The platform's own cordons, those of administrators, and those that an earlier release left behind. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { planBalance } from "../../../../../components/rollout/job/planner/plan.ts";
 import {
   cordonBrokers,
@@ -103,8 +103,8 @@ describe("an administrator's cordon", () => {
     assert.deepEqual([countReplicasOnBroker(fake, 2), countReplicasOnBroker(fake, 3)], [0, 12]);
   });
 
-  it("never makes a balance touch the broker's replicas or lose the broker's rack", () => {
-    fc.assert(
+  it("never makes a balance touch the broker's replicas or lose the broker's rack", async () => {
+    await fc.assert(
       fc.property(arbitraryFilledClusters, ({ brokers, placements }) => {
         const { moves } = planBalance(markCordonedBrokers(brokers, [0]), placements, {
           within: 0.1,

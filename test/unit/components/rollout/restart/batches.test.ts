@@ -1,6 +1,6 @@
 /** Tests the restart of several brokers at once, which must never take two replicas from one partition. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { selectRequestedPods } from "../../../../../components/rollout/job/restart/requested.ts";
 import { changedSet, type PodState, SimulatedNodes } from "../../../../support/fakes/restarts/simulatedNodes.ts";
 import { simulateZonedBrokers } from "../../../../support/fakes/restarts/zonedBrokers.ts";
@@ -109,7 +109,7 @@ describe("a restart in batches", () => {
       kills: fc.array(fc.record({ runs: second, pause: fc.nat(20) }), { maxLength: 4 }),
     });
     await fc.assert(
-      fc.asyncProperty(scenario, async ({ seed, drains, faults, newTopics, kills }) => {
+      fc.property(scenario, async ({ seed, drains, faults, newTopics, kills }) => {
         const nodes = simulateZonedBrokers(100, 1_000, seed);
         for (const { broker, at } of drains) nodes.after(at, () => nodes.drain(`kafka-${broker}`));
         for (const { broker, state, at, lasts } of faults)

@@ -1,6 +1,6 @@
 /** Tests the order in which the restart loop stops pods, and that it never stops a pod that the cluster needs. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { selectRequestedPods } from "../../../../../components/rollout/job/restart/requested.ts";
 import { LeaseHeldError, LeaseLostError, NO_LEASE } from "../../../../../components/shared/runtime/lease.ts";
 import { TransientError } from "../../../../../kafka/client/retry.ts";
@@ -188,7 +188,7 @@ describe("the restart loop", () => {
       interruptions: fc.array(fc.record({ runs: seconds(50), pause: fc.nat(20) }), { minLength: 1, maxLength: 4 }),
     });
     await fc.assert(
-      fc.asyncProperty(scenario, async ({ pools, leader, newPods, faults, interruptions }) => {
+      fc.property(scenario, async ({ pools, leader, newPods, faults, interruptions }) => {
         const nodes = Object.assign(pools.length > 0 ? new SimulatedNodes(pools) : controllers(100 + leader), {
           newPods,
         });

@@ -1,6 +1,6 @@
 /** Tests which settings the change rules compare with after an interrupted deployment. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { withEdits } from "../../../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../../../components/shared/settings/problem.ts";
@@ -261,8 +261,8 @@ describe("the rollout record", () => {
   const shape = (place: number): AppliedSettingsByPath => ({ "security.mode": String(place), "kafka.replicas": "3" });
   const up = fc.record({ place: fc.nat(3), ends: fc.boolean() });
 
-  it("includes every security mode that a node may be running with, after any sequence of deployments", () => {
-    fc.assert(
+  it("includes every security mode that a node may be running with, after any sequence of deployments", async () => {
+    await fc.assert(
       fc.property(fc.array(up, { maxLength: 12 }), (ups) => {
         let last: PreviousUpdate = {};
         let places = new Set<number>();
@@ -280,8 +280,8 @@ describe("the rollout record", () => {
     );
   });
 
-  it("stays the same if a deployment changes nothing", () => {
-    fc.assert(
+  it("stays the same if a deployment changes nothing", async () => {
+    await fc.assert(
       fc.property(fc.array(up, { maxLength: 12 }), fc.nat(3), (ups, place) => {
         let last: PreviousUpdate = {};
         for (const { place: to, ends } of [...ups, { place, ends: true }]) {

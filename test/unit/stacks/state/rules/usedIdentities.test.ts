@@ -1,6 +1,6 @@
 /** Revoked certificates and CAs stay revoked over any number of deployments, and after `destroy`. */
 import assert from "node:assert/strict";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { SettingsError, type SettingsProblem } from "../../../../../components/shared/settings/problem.ts";
 import { openCertificateGenerations } from "../../../../../kafka/access/certificatePrincipals.ts";
@@ -134,14 +134,14 @@ describe("the record of used identities", () => {
     assert.equal(deployed(NO_CA, NO_CA).record?.usedIdentities, undefined);
   });
 
-  it("lets no series of accepted deployments make a revoked generation valid again", () => {
+  it("lets no series of accepted deployments make a revoked generation valid again", async () => {
     const base = uncheckedSettings(orders());
     const entry = fc.record({
       certificate: fc.boolean(),
       state: fc.constantFrom("present", "locked", "absent"),
       credential: fc.record({ generation: fc.integer({ min: 1, max: 4 }), keepPrevious: fc.boolean() }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.option(entry)), (entries) => {
         const revoked = new Set<number>();
         let [used, open] = [NO_USED_IDENTITIES, [] as number[]];
