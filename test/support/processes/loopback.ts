@@ -35,6 +35,8 @@ import { STUB_PROGRAMS } from "../mocks/stacks.ts";
 import { inputAt, resourceKind } from "../mocks/world.ts";
 import { loadTestSettings } from "../settings/load.ts";
 
+const GRACE_PERIOD_MS = 60_000;
+
 /**
  * The server of each StatefulSet, with its main class, its config file, the port that shows that it is up, and the last
  * byte of its first pod's address.
@@ -203,7 +205,7 @@ export class LoopbackCluster {
     return prepared.stdout;
   }
 
-  /** Stops a pod with SIGTERM, as Kubernetes does, or with SIGKILL. */
+  /** Stops a pod as Kubernetes does, with SIGTERM and a grace period, or at once with SIGKILL. */
   async stop(set: NodeSetName, ordinal: number, signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<void> {
     const child = this.#processes.get(`${set}-${ordinal}`);
     if (!child) return;
@@ -211,7 +213,10 @@ export class LoopbackCluster {
     if (child.exitCode !== null || child.signalCode !== null) return;
     const ended = once(child, "exit");
     child.kill(signal);
+    // For example, a controller of Kafka 3.9 never stops if its request to ZooKeeper hangs during the migration.
+    const timer = setTimeout(() => child.kill("SIGKILL"), GRACE_PERIOD_MS);
     await ended;
+    clearTimeout(timer);
   }
 
   /** Returns the folder from which a pod reads the keys that verify tokens. */
