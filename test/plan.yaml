@@ -17,15 +17,15 @@ engine/lifecycle:
   last: {passed: 19, seconds: 637, date: 2027-01-04, commit: 6a7b10f8}
 engine/released:
   class: always
-  last: {passed: 3, seconds: 151, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 3, seconds: 123, date: 2027-01-08, commit: 015cb56d}
 clouds/trials:
   class: always
 engine/jars:
   class: always
-  last: {passed: 3, seconds: 22, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 3, seconds: 17, date: 2027-01-08, commit: 015cb56d}
 engine/site:
   class: always
-  last: {passed: 3, seconds: 27, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 3, seconds: 21, date: 2027-01-08, commit: 015cb56d}
 clouds/autoscaler:
   class: rotation
   folders: [stacks/state/autoscaling.ts, stacks/state/rewrittenFields.ts]
@@ -33,18 +33,18 @@ clouds/autoscaler:
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]
-  last: {passed: 18, seconds: 31, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 18, seconds: 22, date: 2027-01-08, commit: 015cb56d}
 clouds/forbiddenPods:
   class: rotation
   folders: [deploy/engine, deploy/progress]
-  last: {passed: 1, seconds: 22, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 1, seconds: 14, date: 2027-01-08, commit: 015cb56d}
 clouds/largeCluster:
   class: rotation
   folders: [deploy/status/format.ts, deploy/plan/planText.ts]
 clouds/loadBalancers:
   class: rotation
   folders: [components/externalAccess, deploy/cluster]
-  last: {passed: 4, seconds: 8, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 4, seconds: 9, date: 2027-01-08, commit: 015cb56d}
 clouds/manualEdits:
   class: rotation
   folders: [deploy/plan, stacks/apiServer, stacks/state]
@@ -59,11 +59,11 @@ clouds/ownProgram:
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
-  last: {passed: 4, seconds: 49, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 4, seconds: 27, date: 2027-01-08, commit: 015cb56d}
 clouds/poolBudget:
   class: rotation
   folders: [components/brokers/objects.ts, components/shared/availability.ts]
-  last: {passed: 1, seconds: 13, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 1, seconds: 12, date: 2027-01-08, commit: 015cb56d}
 clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
@@ -89,7 +89,7 @@ clouds/trialRegressions:
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/statefulSet.ts, components/shared/statefulSets.ts]
-  last: {passed: 1, seconds: 9, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 1, seconds: 7, date: 2027-01-08, commit: 015cb56d}
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
@@ -97,43 +97,43 @@ clouds/wrongCluster:
 clouds/zones:
   class: rotation
   folders: [components/brokers, components/shared]
-  last: {passed: 5, seconds: 27, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 5, seconds: 24, date: 2027-01-08, commit: 015cb56d}
 cluster/access:
   class: rotation
   folders: [components/users, components/topics, kafka/access, kafka/client]
-  last: {passed: 10, seconds: 36, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 10, seconds: 30, date: 2027-01-08, commit: 015cb56d}
 cluster/additionsAdmission:
   class: rotation
   folders: [components/additions]
-  last: {passed: 3, seconds: 5, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 3, seconds: 3, date: 2027-01-08, commit: 015cb56d}
 cluster/agent:
   class: rotation
   folders: [agent, components/agent, components/topics, components/verify, kafka/client]
-  last: {passed: 9, seconds: 23, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 9, seconds: 16, date: 2027-01-08, commit: 015cb56d}
 cluster/archive:
   class: rotation
   folders: [components/backup]
-  last: {passed: 5, seconds: 40, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 5, seconds: 36, date: 2027-01-08, commit: 015cb56d}
 cluster/backup:
   class: rotation
   folders: [components/backup]
-  last: {passed: 5, seconds: 14, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 5, seconds: 56, date: 2027-01-08, commit: 015cb56d}
 cluster/benchmark:
   class: rotation
   folders: [components/benchmark]
-  last: {passed: 4, seconds: 60, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 5, seconds: 61, date: 2027-01-08, commit: 015cb56d}
 cluster/certManagerWebhook:
   class: rotation
   folders: [local/cluster, local/build]
-  last: {passed: 2, seconds: 3, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 2, seconds: 3, date: 2027-01-08, commit: 015cb56d}
 cluster/copies:
   class: rotation
   folders: [components/topics, components/balance, components/rollout/job/planner, components/rollout/job/reassign, kafka/admin]
-  last: {passed: 5, seconds: 35, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 5, seconds: 33, date: 2027-01-08, commit: 015cb56d}
 cluster/formerControllers:
   class: rotation
   folders: [components/rollout/job/settle]
-  last: {passed: 1, seconds: 5, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 1, seconds: 5, date: 2027-01-08, commit: 015cb56d}
 cluster/imagePaths:
   class: rotation
   folders: [components/rollout]
@@ -141,15 +141,15 @@ cluster/imagePaths:
 cluster/lostQuorum:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 21, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 4, seconds: 62, date: 2027-01-08, commit: 015cb56d}
 cluster/mirrorCopies:
   class: rotation
   folders: [components/mirrorMaker]
-  last: {passed: 6, seconds: 22, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 6, seconds: 18, date: 2027-01-08, commit: 015cb56d}
 cluster/networkPolicies:
   class: rotation
   folders: [components/networkPolicies]
-  last: {passed: 12, seconds: 8, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 12, seconds: 54, date: 2027-01-08, commit: 015cb56d}
 cluster/plaintext/:
   class: rotation
   folders: [components/brokers, components/rollout, components/topics, components/verify, components/externalAccess, components/benchmark, deploy/status, kafka/client, cli/import]
@@ -157,27 +157,27 @@ cluster/plaintext/:
 cluster/readLogins:
   class: rotation
   folders: [kafka/security, kafka/values/propertiesFile.ts, components/clients, components/brokers/config]
-  last: {passed: 2, seconds: 4, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 2, seconds: 2, date: 2027-01-08, commit: 015cb56d}
 cluster/reassign:
   class: rotation
   folders: [components/rollout/job, components/balance, kafka/admin]
-  last: {passed: 8, seconds: 41, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 8, seconds: 30, date: 2027-01-08, commit: 015cb56d}
 cluster/renderedScram:
   class: rotation
   folders: [components/brokers/config, components/brokers/start, kafka/security]
-  last: {passed: 19, seconds: 36, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 19, seconds: 32, date: 2027-01-08, commit: 015cb56d}
 cluster/replicaSafety:
   class: rotation
   folders: [components/rollout/job/reassign, components/tieredStorage, kafka/admin]
-  last: {passed: 5, seconds: 24, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 5, seconds: 33, date: 2027-01-08, commit: 015cb56d}
 cluster/rights:
   class: rotation
   folders: [kafka/access, components/users]
-  last: {passed: 5, seconds: 13, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 5, seconds: 12, date: 2027-01-08, commit: 015cb56d}
 cluster/schemaHistory:
   class: rotation
   folders: [components/connect]
-  last: {passed: 2, seconds: 17, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 2, seconds: 33, date: 2027-01-08, commit: 015cb56d}
 cluster/secured/:
   class: rotation
   folders: [components/certificates, components/users, components/teams, components/clients, components/brokers, kafka/security, kafka/access]
@@ -185,23 +185,23 @@ cluster/secured/:
 cluster/sidecar:
   class: rotation
   folders: [components/brokers/job]
-  last: {passed: 6, seconds: 20, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 6, seconds: 20, date: 2027-01-08, commit: 015cb56d}
 cluster/standIns:
   class: rotation
   folders: [components/ui, components/ksqldb]
-  last: {passed: 4, seconds: 10, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 4, seconds: 9, date: 2027-01-08, commit: 015cb56d}
 cluster/teamLosses:
   class: rotation
   folders: [components/teams, components/topics]
-  last: {passed: 6, seconds: 18, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 6, seconds: 18, date: 2027-01-08, commit: 015cb56d}
 cluster/throttledMove:
   class: rotation
   folders: [components/rollout/job/reassign, kafka/admin]
-  last: {passed: 1, seconds: 49, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 1, seconds: 47, date: 2027-01-08, commit: 015cb56d}
 cluster/tokens:
   class: rotation
   folders: [components/brokers/subjects, components/brokers/job, kafka/security]
-  last: {passed: 7, seconds: 49, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 7, seconds: 47, date: 2027-01-08, commit: 015cb56d}
 cluster/zookeeper/:
   class: rotation
   folders: [components/zookeeper, components/brokers]
@@ -217,7 +217,7 @@ endurance/additions:
 endurance/affected:
   class: rotation
   folders: [deploy/affected]
-  last: {passed: 11, seconds: 17, date: 2027-01-02, commit: "7d148944"}
+  last: {passed: 11, seconds: 21, date: 2027-01-08, commit: 015cb56d}
 endurance/alerts:
   class: release
   last: {passed: 7, seconds: 1305, date: 2027-01-02, commit: "c9dc25a5"}
@@ -344,7 +344,7 @@ endurance/diskGuard:
 endurance/diskGuardHungBroker:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
-  last: {passed: 2, seconds: 49, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 2, seconds: 49, date: 2027-01-08, commit: 015cb56d}
 endurance/diskGuardRelease:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -394,7 +394,7 @@ endurance/growth:
 endurance/hostCommands:
   class: rotation
   folders: [local/cluster]
-  last: {passed: 8, seconds: 51, date: 2027-01-04, commit: 83a82d48}
+  last: {passed: 8, seconds: 86, date: 2027-01-08, commit: 015cb56d}
 endurance/hosts:
   class: release
   last: {passed: 10, seconds: 780, date: 2027-01-04, commit: eb1aa8d9}
@@ -404,7 +404,7 @@ endurance/installedPackage:
 endurance/jsonLogLayouts:
   class: rotation
   folders: [components/shared/logs]
-  last: {passed: 5, seconds: 17, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 5, seconds: 24, date: 2027-01-08, commit: 015cb56d}
 endurance/jsonLogs:
   class: rotation
   folders: [components/shared/logs, components/logging, deploy/cluster/logs]
@@ -566,7 +566,7 @@ endurance/releasedStacks:
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
-  last: {passed: 2, seconds: 52, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 2, seconds: 69, date: 2027-01-08, commit: 015cb56d}
 endurance/renderedEnsembleTls:
   class: rotation
   folders: [components/zookeeper]
@@ -578,7 +578,7 @@ endurance/renderedGrowth:
 endurance/renderedLogLevels:
   class: rotation
   folders: [kafka/logLevels.ts]
-  last: {passed: 3, seconds: 16, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 3, seconds: 15, date: 2027-01-08, commit: 015cb56d}
 endurance/renderedRollout:
   class: rotation
   folders: [cli/render]
@@ -586,11 +586,11 @@ endurance/renderedRollout:
 endurance/renderedSecrets:
   class: rotation
   folders: [cli/render, docs/gitops.md]
-  last: {passed: 2, seconds: 49, date: 2027-01-02, commit: "42c3729f"}
+  last: {passed: 2, seconds: 189, date: 2027-01-08, commit: 015cb56d}
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
-  last: {passed: 4, seconds: 17, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 4, seconds: 17, date: 2027-01-08, commit: 015cb56d}
 endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
@@ -683,11 +683,11 @@ endurance/wholePlatform:
 engine/accounts:
   class: rotation
   folders: [components]
-  last: {passed: 6, seconds: 8, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 6, seconds: 3, date: 2027-01-08, commit: 015cb56d}
 engine/alerts:
   class: rotation
   folders: [components/monitoring, test/cases]
-  last: {passed: 82, seconds: 47, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 82, seconds: 41, date: 2027-01-08, commit: 015cb56d}
 engine/backupBucket:
   class: manual
 engine/confirmedPlan:
@@ -697,38 +697,38 @@ engine/confirmedPlan:
 engine/destroyAndCancel:
   class: rotation
   folders: [cli/commands/engine, deploy/engine]
-  last: {passed: 2, seconds: 55, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 2, seconds: 28, date: 2027-01-08, commit: 015cb56d}
 engine/dryRun:
   class: rotation
   folders: [components, stacks/presets]
-  last: {passed: 11, seconds: 24, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 11, seconds: 21, date: 2027-01-08, commit: 015cb56d}
 engine/entryFile:
   class: rotation
   folders: [deploy/requiredEntry.mjs, deploy/program.mjs]
 engine/fullVolume:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 3, seconds: 32, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 3, seconds: 34, date: 2027-01-08, commit: 015cb56d}
 engine/inlineProgram:
   class: rotation
   folders: [stacks/embedding, stacks/state]
-  last: {passed: 1, seconds: 27, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 1, seconds: 10, date: 2027-01-08, commit: 015cb56d}
 engine/javaFlags:
   class: rotation
   folders: [kafka/java]
-  last: {passed: 5, seconds: 6, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 5, seconds: 4, date: 2027-01-08, commit: 015cb56d}
 engine/killedUpdate:
   class: rotation
   folders: [deploy/engine]
-  last: {passed: 7, seconds: 54, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 7, seconds: 25, date: 2027-01-08, commit: 015cb56d}
 engine/localCluster:
   class: rotation
   folders: [local/cluster, local/build]
-  last: {passed: 5, seconds: 16, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 5, seconds: 15, date: 2027-01-08, commit: 015cb56d}
 engine/lostPod:
   class: rotation
   folders: [components/rollout, components/shared/statefulSets.ts]
-  last: {passed: 1, seconds: 3, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 1, seconds: 3, date: 2027-01-08, commit: 015cb56d}
 engine/manualChanges:
   class: rotation
   folders: [deploy/engine, stacks/apiServer, stacks/ownership]
@@ -736,29 +736,29 @@ engine/manualChanges:
 engine/namespaceAdmin:
   class: rotation
   folders: [components/namespace, stacks/clusterCheck]
-  last: {passed: 3, seconds: 24, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 3, seconds: 10, date: 2027-01-08, commit: 015cb56d}
 engine/operatorStack:
   class: manual
 engine/othersObjects:
   class: rotation
   folders: [stacks/ownership]
-  last: {passed: 2, seconds: 14, date: 2027-01-02, commit: "7443c870"}
+  last: {passed: 2, seconds: 9, date: 2027-01-08, commit: 015cb56d}
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, cli/render]
-  last: {passed: 7, seconds: 223, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 7, seconds: 127, date: 2027-01-08, commit: 015cb56d}
 engine/podSecurity:
   class: rotation
   folders: [components]
-  last: {passed: 8, seconds: 15, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 8, seconds: 7, date: 2027-01-08, commit: 015cb56d}
 engine/shell:
   class: rotation
   folders: [components, .ci]
-  last: {passed: 1, seconds: 7, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 1, seconds: 4, date: 2027-01-08, commit: 015cb56d}
 engine/status:
   class: rotation
   folders: [deploy/status]
-  last: {passed: 7, seconds: 18, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 7, seconds: 19, date: 2027-01-08, commit: 015cb56d}
 engine/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
@@ -766,11 +766,11 @@ engine/volumes:
 engine/watches:
   class: rotation
   folders: [local/cluster]
-  last: {passed: 3, seconds: 3, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 3, seconds: 2, date: 2027-01-08, commit: 015cb56d}
 engine/whole:
   class: rotation
   folders: [stacks/state]
-  last: {passed: 2, seconds: 25, date: 2027-01-04, commit: 6a7b10f8}
+  last: {passed: 2, seconds: 9, date: 2027-01-08, commit: 015cb56d}
 kind/quickStart:
   class: rotation
   folders: [local, cli/start, cli/init, docs/clients.md, README.md, test/support/kind]
