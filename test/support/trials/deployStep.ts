@@ -1,5 +1,6 @@
 /** Runs a deployment in one of the ways in which users deploy, together with its fault. */
 import { readFileSync, writeFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { CommandResult, RunningCommand } from "./command.ts";
 import { causeJobFault, causePodFault, waitForMoment } from "./faults.ts";
@@ -12,6 +13,8 @@ import type { Trial } from "./trial.ts";
 const REFUSAL_CODES: readonly (number | null)[] = [2, 3, 6, 7, 8, 9, 11];
 const PLAN_END = /^(?:\d+ Kubernetes objects? .*|No Kubernetes object changes\.|No changes\b.*)$/m;
 const NAME_QUESTION = /to continue: $/;
+/** The time that the providers of a killed `pulumi` get to finish their requests. */
+const ORPHANED_PLUGINS_MS = 10_000;
 
 function classify(
   { way }: DeployStep,
@@ -74,8 +77,14 @@ export async function runDeployment(trial: Trial, step: DeployStep): Promise<Eff
     happened.hadFault = true;
     switch (what.kind) {
       case "interrupt":
+        command.signal("SIGINT");
+        return;
       case "killCommand":
-        command.signal(what.kind === "interrupt" ? "SIGINT" : "SIGKILL");
+        command.signal("SIGKILL");
+        if (way !== "pulumi") return;
+        // Plain `pulumi` has no watchdog, so the step would wait for its idle plugins until the command's time limit.
+        await sleep(ORPHANED_PLUGINS_MS);
+        command.killAll();
         return;
       case "killMachine":
         command.killAll();
