@@ -12,7 +12,7 @@ import { describeLossStep } from "./notices.ts";
 import { formatObjectLabel } from "./objectChanges.ts";
 import { findPlatformOfStep } from "./stepPlatform.ts";
 
-interface ApprovalContext {
+export interface ApprovalContext {
   /** Whether the program may have other resources than those of one platform. */
   readonly hasOwnProgram: boolean;
   readonly whilePaused?: boolean | undefined;
@@ -22,21 +22,14 @@ interface ApprovalContext {
 const stillWaited = ({ held, change, lastHeld }: PlatformPlan): boolean =>
   lastHeld?.change === (held?.change ?? change);
 
-/**
- * Lists what a later plan does in addition to deploying or holding the changes that waited in the approved plan.
- * @returns undefined if the later plan is not about those changes
- */
-export function listUnapprovedEffects(
-  approved: string,
+/** @param covered the platforms of the plan whose change waited in the approved plan */
+function listEffectsToApprove(
   plan: OperationResult,
+  covered: readonly PlatformPlan[],
   { hasOwnProgram, whilePaused = false }: ApprovalContext,
-): string[] | undefined {
+): string[] {
   const { platformPlans: platforms = [], steps } = plan;
-  const covered = platforms.filter((platform) => coversHeldChange(approved, platform) && stillWaited(platform));
-  const holdsOtherChange = platforms.some((platform) => platform.held && !covered.includes(platform));
-  if (covered.length === 0 || holdsOtherChange) return undefined;
   const deploying = new Set<PlatformPlan | undefined>(covered.filter(({ held }) => held === undefined));
-  if (deploying.size === 0) return steps.length === 0 ? [] : undefined;
   const isForeign = (step: Step): boolean => hasOwnProgram && !deploying.has(findPlatformOfStep(step, platforms));
   // Nobody may be watching this deployment, so it must not act in a situation that needs a person.
   const isPaused = covered.some(({ warnings }) => warnings.some(({ rule }) => rule === PAUSED_RULE_ID));
@@ -49,4 +42,38 @@ export function listUnapprovedEffects(
     ...losesData(steps).map(describeLossStep),
     ...steps.filter(isForeign).map((step) => `${step.op} ${formatObjectLabel(step)}`),
   ];
+}
+
+/**
+ * Lists what a later plan does in addition to deploying or holding the changes that waited in the approved plan.
+ * @returns undefined if the later plan is not about those changes
+ */
+export function listUnapprovedEffects(
+  approved: string,
+  plan: OperationResult,
+  context: ApprovalContext,
+): string[] | undefined {
+  const { platformPlans: platforms = [], steps } = plan;
+  const covered = platforms.filter((platform) => coversHeldChange(approved, platform) && stillWaited(platform));
+  const holdsOtherChange = platforms.some((platform) => platform.held && !covered.includes(platform));
+  if (covered.length === 0 || holdsOtherChange) return undefined;
+  if (covered.every(({ held }) => held !== undefined)) return steps.length === 0 ? [] : undefined;
+  return listEffectsToApprove(plan, covered, context);
+}
+
+/**
+ * Predicts the result of {@link listUnapprovedEffects} for the deployment that would directly follow the approved plan.
+ * @param whole the present plan, which includes the changes that wait in the approved plan
+ */
+export function predictUnapprovedEffects(
+  approvedPlan: OperationResult,
+  whole: OperationResult,
+  context: ApprovalContext,
+): string[] {
+  const keyOf = ({ op, urn }: Step): string => `${op} ${urn}`;
+  const approvedSteps = new Set(approvedPlan.steps.map(keyOf));
+  const waiting = new Set(approvedPlan.platformPlans?.filter(({ held }) => held).map(({ name }) => name));
+  const covered = whole.platformPlans?.filter(({ name }) => waiting.has(name)) ?? [];
+  const steps = whole.steps.filter((step) => !approvedSteps.has(keyOf(step)));
+  return listEffectsToApprove({ ...whole, steps }, covered, context);
 }

@@ -3,7 +3,7 @@ import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 import type { PlanRequest } from "../../../stacks/plan/handover.ts";
 import { formatRemovalWarnings, toRemovalLines } from "../../../stacks/plan/text.ts";
 import { diffFingerprints, hasHeldChange, isContextPart } from "../../plan/fingerprint.ts";
-import { listUnapprovedEffects } from "../../plan/heldApproval.ts";
+import { type ApprovalContext, listUnapprovedEffects, predictUnapprovedEffects } from "../../plan/heldApproval.ts";
 import { NotApprovedError, RefusedByRuleError } from "../errors.ts";
 import type { PreparedStack } from "../killed/cleanup.ts";
 import type { Message, OperationResult, UpResult } from "../results.ts";
@@ -11,15 +11,18 @@ import { type PreviewOptions, runPreviewWithKafka } from "./previews.ts";
 
 export const KEEP_WAITING: PlanRequest = { keepsWaiting: true };
 
+const toApprovalContext = ({ program, whilePaused }: PreviewOptions): ApprovalContext => ({
+  hasOwnProgram: program === undefined,
+  whilePaused,
+});
+
 /** Returns undefined if the approval covers the plan, or if no approval is required. */
-export function findApprovalError(
-  plan: OperationResult,
-  { approved, program, whilePaused }: PreviewOptions,
-): NotApprovedError | undefined {
+export function findApprovalError(plan: OperationResult, options: PreviewOptions): NotApprovedError | undefined {
+  const { approved } = options;
   if (approved === undefined) return undefined;
   const differs = diffFingerprints(approved, plan.fingerprint ?? "");
   if (differs.length === 0) return undefined;
-  const context = { hasOwnProgram: program === undefined, whilePaused };
+  const context = toApprovalContext(options);
   const added = differs.some(isContextPart) ? undefined : listUnapprovedEffects(approved, plan, context);
   if (added === undefined) return new NotApprovedError(plan.stack, differs, plan);
   return added.length === 0 ? undefined : new NotApprovedError(plan.stack, ["steps"], plan, added);
@@ -46,6 +49,9 @@ export async function previewAsApproved(
     },
   );
   if (held.fingerprint !== approved || held.steps.length === 0) throw refusal;
+  // The change that waits is deployed next, and refusing it only then would leave the stack file half applied.
+  const added = predictUnapprovedEffects(held, plan, toApprovalContext(options));
+  if (added.length > 0) throw new NotApprovedError(plan.stack, ["steps"], plan, added);
   return held;
 }
 

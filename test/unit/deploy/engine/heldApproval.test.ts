@@ -20,6 +20,15 @@ const HEAP: SettingsInput = { kafka: { heap: "1200m" } };
 const TOPIC: SettingsInput = { topics: { items: { refunds: {} } } };
 const LOST_OFFSETS: SettingsInput = { kafka: { config: { "offsets.retention.minutes": 20_160 } } };
 const STATEFUL_SET = "kubernetes:apps/v1:StatefulSet";
+const PAUSE = {
+  rule: "paused",
+  severity: "warning",
+  message: "",
+  path: "",
+  found: "",
+  expected: "",
+  remedy: "",
+} as const;
 
 const notApproved =
   (differs: readonly FingerprintPart[], text = /Nothing was changed/) =>
@@ -139,8 +148,7 @@ describe("the approval of a plan in which a change waits", () => {
 
   it("covers a paused stack only with the option whilePaused", async () => {
     await deploy();
-    const pause = { rule: "paused", severity: "warning", path: "", found: "", expected: "", remedy: "" };
-    Object.assign(stack, { isOpen: true, findings: { warnings: [pause] } });
+    Object.assign(stack, { isOpen: true, findings: { warnings: [PAUSE] } });
     await assert.rejects(deploy(), notApproved(["steps"], /while the stack is paused$/));
     await deploy({ whilePaused: true });
     assert.deepEqual(stack.deployed, ["held", "whole"]);
@@ -182,11 +190,31 @@ describe("the approval of a plan in which a change waits", () => {
       await assert.rejects(deploy({ dataLoss: "allow" }), notApproved(["steps"], text));
       assert.deepEqual(stack.deployed, ["held"]);
     });
+
+    it(`deploys nothing if the change would follow at once, and ${effect}`, async () => {
+      Object.assign(stack, { isOpen: true, findings, events: [event] });
+      await assert.rejects(deploy({ dataLoss: "allow" }), notApproved(["steps"], text));
+      assert.deepEqual(stack.deployed, []);
+    });
   }
 
-  it("reports that the shown plan is deployed, if it does not cover the change that follows at once", async () => {
-    Object.assign(stack, { isOpen: true, events: [stepEvent("replace", STATEFUL_SET, "brokers")] });
-    await assert.rejects(deploy(), notApproved(["steps"], /had already changed, and those changes are kept/));
+  it("deploys nothing if the change would follow at once, and the stack is paused", async () => {
+    stack.findings = { warnings: [PAUSE] };
+    await assert.rejects(deploy({ now: true }), notApproved(["steps"], /Nothing was changed.*is paused$/s));
+    assert.deepEqual(stack.deployed, []);
+    await deploy({ now: true, whilePaused: true });
+    assert.deepEqual(stack.deployed, ["held", "whole"]);
+  });
+
+  it("reports that the shown plan is deployed, if the stack is paused before the change follows", async () => {
+    stack.isOpen = true;
+    const checkPlan = (): void => {
+      stack.findings = { warnings: [PAUSE] };
+    };
+    await assert.rejects(
+      deploy({ checkPlan }),
+      notApproved(["steps"], /had already changed, and those changes are kept/),
+    );
     assert.deepEqual(stack.deployed, ["held"]);
   });
 
