@@ -11,8 +11,8 @@ import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
 import type { PreviousUpdate, RolloutRecord, StoredPlatform } from "../state/read.ts";
 import { digestChange, digestPlanBasis, planChanges } from "./changes.ts";
 import { assertKeepsToPlan } from "./confirmed.ts";
-import { type PlanRequest, writePlanReport } from "./handover.ts";
-import { formatPlanWarnings } from "./text.ts";
+import { hasPlanReader, type PlanRequest, writePlanReport } from "./handover.ts";
+import { formatPlanWarnings, formatRestarts } from "./text.ts";
 import type { PlatformPlan, Removals } from "./types.ts";
 
 interface PlanSources {
@@ -56,7 +56,7 @@ export function createPlan(sources: PlanSources): PlatformPlan {
 }
 
 /**
- * Hands the plan to the deploy library, and logs its warnings for plain `pulumi`.
+ * Hands the plan to the deploy library, and logs its warnings and restarts for plain `pulumi`.
  * @throws SettingsError if the plan differs from the confirmed plan
  */
 export async function publishPlan(
@@ -71,4 +71,7 @@ export async function publishPlan(
     );
   writePlanReport(plan.name, { plan });
   for (const warning of new Set(formatPlanWarnings(plan))) await pulumi.log.warn(warning, parent);
+  // The output `restartPlan` is not enough, because Pulumi's preview sometimes prints no outputs.
+  const restarts = hasPlanReader() ? [] : formatRestarts(plan.restarts);
+  if (restarts.length > 0) await pulumi.log.info(["Pods:", ...restarts].join("\n  "), parent);
 }

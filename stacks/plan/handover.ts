@@ -37,6 +37,9 @@ export interface PlanRequest {
 /** What the program tells the library about one platform. */
 export type PlanReport = { readonly plan: PlatformPlan } | { readonly refusals: readonly SettingsProblem[] };
 
+/** Whether the deploy library runs the program, and so shows the plan itself. */
+export const hasPlanReader = (): boolean => Boolean(process.env[PLAN_FOLDER_ENV]);
+
 export function readPlanRequest(): PlanRequest {
   const folder = process.env[PLAN_FOLDER_ENV];
   return folder ? (JSON.parse(readFileSync(join(folder, REQUEST_FILE), "utf8")) as PlanRequest) : {};

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { CommandResult, RunningCommand } from "./command.ts";
 import { causeJobFault, causePodFault, waitForMoment } from "./faults.ts";
 import { type PrintedPlan, readPlan, readPulumiPlan } from "./observations/printedPlan.ts";
-import type { DeployStep, Fault } from "./steps.ts";
+import { type DeployStep, type Fault, toPulumiWords } from "./steps.ts";
 import type { Deployment, Effects } from "./transition.ts";
 import type { Trial } from "./trial.ts";
 
@@ -43,7 +43,7 @@ function startDeployment(
   const { project, level, approval } = trial;
   if (way === "pulumi") {
     const env = words.includes("--now") ? { KAFKA_PLATFORM_NOW: "true" } : {};
-    return project.startPulumi(["up", "--yes", ...words.filter((word) => word === "--refresh")], env);
+    return project.startPulumi(toPulumiWords(words), env);
   }
   if (way === "terminal") {
     const answer = async (question: string): Promise<string> => {

@@ -74,6 +74,13 @@ export interface Sequence {
 /** A longer run consists of several sequences, because a long sequence takes too long to shorten. */
 export const SEQUENCE_LENGTH = 25;
 
+/** Returns the arguments of plain `pulumi` for the words of a deployment. */
+export const toPulumiWords = (words: readonly string[]): string[] => [
+  "up",
+  "--yes",
+  ...words.filter((word) => ["--refresh", "--suppress-outputs"].includes(word)),
+];
+
 /** The setting that the step `manualFix` changes. */
 export const MANUAL_FIX_PATH = ["kafka", "resources", "limits", "memory"];
 
@@ -137,7 +144,7 @@ function formatDeployment({ way, words, fault }: DeployStep): string {
     terminal: `${formatCommand(words)}   # and confirm`,
     unconfirmed: `${formatCommand(words)} </dev/null`,
     approved: formatCommand([...words, "--approved", "<fingerprint>"]),
-    pulumi: `${words.includes("--now") ? "KAFKA_PLATFORM_NOW=true " : ""}pulumi up --yes${words.includes("--refresh") ? " --refresh" : ""}`,
+    pulumi: `${words.includes("--now") ? "KAFKA_PLATFORM_NOW=true " : ""}pulumi ${toPulumiWords(words).join(" ")}`,
   };
   return commands[way] + (fault === undefined ? "" : `   # ${formatMoment(fault.moment)}: ${formatFault(fault)}`);
 }

@@ -41,9 +41,11 @@ function readChangedOutput(text: string, name: string): string[] {
 /** Reads the preview with which plain `pulumi up` begins. */
 export function readPulumiPlan(output: string): PrintedPlan {
   const [text = ""] = output.split(/^Updating \(/m);
+  const logged = readSection(text, /^ +Pods:$/);
   return {
     text,
-    pods: readChangedOutput(text, "restartPlan"),
+    // Release 0.6.0 lists the restarts only in this output.
+    pods: logged.length > 0 ? logged : readChangedOutput(text, "restartPlan"),
     pending: readChangedOutput(text, "pending"),
     losses: readSection(text, /^ +warning: This deployment deletes data:$/),
     heldLosses: readSection(text, /^ +warning: .*(?:data.*window|window.*data).*:$/),
