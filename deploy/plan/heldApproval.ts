@@ -75,5 +75,6 @@ export function predictUnapprovedEffects(
   const waiting = new Set(approvedPlan.platformPlans?.filter(({ held }) => held).map(({ name }) => name));
   const covered = whole.platformPlans?.filter(({ name }) => waiting.has(name)) ?? [];
   const steps = whole.steps.filter((step) => !approvedSteps.has(keyOf(step)));
-  return listEffectsToApprove({ ...whole, steps }, covered, context);
+  const undoneFirst = new Set(formatUndoneChanges(approvedPlan));
+  return listEffectsToApprove({ ...whole, steps }, covered, context).filter((effect) => !undoneFirst.has(effect));
 }

@@ -71,7 +71,9 @@ export async function publishPlan(
     );
   writePlanReport(plan.name, { plan });
   for (const warning of new Set(formatPlanWarnings(plan))) await pulumi.log.warn(warning, parent);
-  // The output `restartPlan` is not enough, because Pulumi's preview sometimes prints no outputs.
-  const restarts = hasPlanReader() ? [] : formatRestarts(plan.restarts);
-  if (restarts.length > 0) await pulumi.log.info(["Pods:", ...restarts].join("\n  "), parent);
+  if (hasPlanReader()) return;
+  // The outputs are not enough, because with `--refresh`, a race in Pulumi's display can hide all of them.
+  const sections = { "Pods:": formatRestarts(plan.restarts), "Not deployed yet:": plan.held?.lines ?? [] };
+  for (const [heading, lines] of Object.entries(sections))
+    if (lines.length > 0) await pulumi.log.info([heading, ...lines].join("\n  "), parent);
 }
