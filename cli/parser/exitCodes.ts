@@ -28,7 +28,7 @@ const MEANINGS: Readonly<Record<keyof typeof EXIT_CODES, string>> = {
   dataLoss: "The change would delete data, and that was not allowed. Nothing was changed.",
   engineMissing: "The Pulumi CLI, its language host or a plugin is missing.",
   unhealthy: "The platform is unhealthy.",
-  notApproved: "The plan is not the approved plan. Nothing was changed.",
+  notApproved: "The plan is not the approved plan. Nothing was changed, unless the error reports otherwise.",
   interrupted: "Ctrl-C or a signal stopped the command.",
 };
 
