@@ -5,7 +5,7 @@ import { NotApprovedError } from "../../../../deploy/engine/errors.ts";
 import { preview, type UpOptions, up } from "../../../../deploy/engine/operations.ts";
 import type { Step } from "../../../../deploy/engine/results.ts";
 import { createPlanRecorder, type FingerprintPart, fingerprintPlan } from "../../../../deploy/plan/fingerprint.ts";
-import { listUnapprovedEffects } from "../../../../deploy/plan/heldApproval.ts";
+import { listUnapprovedEffects, predictUnapprovedEffects } from "../../../../deploy/plan/heldApproval.ts";
 import { losses } from "../../../../deploy/plan/notices.ts";
 import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
 import { PLATFORM_RESOURCE_TYPE } from "../../../../stacks/state/read.ts";
@@ -262,6 +262,39 @@ describe("the approval of a plan with several platforms", () => {
     const plans = [deploying("eu"), deploying("eu-west", "eu")];
     assert.equal(countUnapproved(approved, plans, "eu"), 0);
     assert.equal(countUnapproved(approved, plans, "eu", "eu-west"), 1);
+  });
+});
+
+describe("the prediction for a change that would follow the approved plan at once", () => {
+  const held = { lines: [], opensAt: "", nodeSets: [], losses: [], change: "heap" };
+  const type = "kubernetes:core/v1:Service";
+  const predict = (approvedNames: string[], wholeNames: string[]): string[] => {
+    const undoing = (op: Step["op"], names: string[], parts: Partial<PlatformPlan>) => {
+      const manualChanges = names.map((name) => ({
+        kind: "Service",
+        name,
+        title: `Service ${name}`,
+        path: "spec.ports",
+        effect: "overwrites" as const,
+        description: "",
+        keepsPods: false,
+      }));
+      const steps = names.map(
+        (name): Step => ({ op, urn: name, type, name, objectName: name, diff: [], replaceKeys: [] }),
+      );
+      const plan = planWith({ manualChanges, ...parts });
+      return previewOf(plan, { platformPlans: [plan], steps });
+    };
+    const context = { hasOwnProgram: false };
+    return predictUnapprovedEffects(
+      undoing("update", approvedNames, { held }),
+      undoing("replace", wholeNames, {}),
+      context,
+    );
+  };
+
+  it("leaves out a manual change that the approved plan undoes, even if it does so with another step", () => {
+    assert.deepEqual(predict(["ui"], ["ui", "kafka"]), ["Service kafka: the deployment overwrites spec.ports"]);
   });
 });
 
