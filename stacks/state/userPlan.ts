@@ -12,7 +12,7 @@ import { appliedUsers } from "./rules/rule.ts";
 /** Settings that an earlier release applied may have no `users`. */
 const anonymousUserOf = ({ users }: Partial<Pick<AppliedSettings, "users">> = {}) => users?.anonymous;
 
-const LOCK_EFFECT = "it can no longer log in, read or write, but keeps its ACLs, quotas and Secret";
+const LOCK_EFFECT = "it can no longer log in, read or write";
 
 /** Kafka checks no revocation list, so a certificate without ACLs still completes the handshake. */
 const CERTIFICATE_LOCK_EFFECT = "its certificates can still connect, but not read or write";
@@ -80,6 +80,22 @@ function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
   return formatByResource(acls.filter((acl) => !isCovered(acl)));
 }
 
+/** A locked user's ACLs count, because they apply again when it is unlocked. Its credentials are already revoked. */
+function describeLosses(before: UserSettings | undefined, after: UserSettings): string | undefined {
+  if (before === undefined || before.state === "absent") return undefined;
+  const logins = new Set(describeCredentials(after));
+  const lost = [
+    ...(before.state === "present" ? describeCredentials(before).filter((login) => !logins.has(login)) : []),
+    ...notCovered(userAcls(before, "allow"), userAcls(after, "allow")),
+  ];
+  const denied = notCovered(userAcls(after, "deny"), userAcls(before, "deny"));
+  const parts = [
+    ...(lost.length > 0 ? [`loses ${lost.join("; ")}`] : []),
+    ...(denied.length > 0 ? [`is denied ${denied.join("; ")}`] : []),
+  ];
+  return parts.length === 0 ? undefined : parts.join(", and ");
+}
+
 /**
  * Describes the access that a user loses, if any.
  * @param before undefined if the previous settings don't list the user. The user may still exist in Kafka, because
@@ -89,19 +105,11 @@ function describeRevocation(before: UserSettings | undefined, after: UserSetting
   const note = describeCertificates(before ?? after).length > 0 ? `; ${CERTIFICATE_LOCK_EFFECT}` : "";
   if (after.state === "absent" && before?.state !== "absent")
     return `removed${before ? "" : " if it exists"}, with its password, ACLs and quotas${note}`;
-  if (after.state === "locked" && before?.state !== "locked") return `locked: ${LOCK_EFFECT}${note}`;
-  if (before?.state !== "present") return undefined;
-  const logins = new Set(describeCredentials(after));
-  const lost = [
-    ...describeCredentials(before).filter((login) => !logins.has(login)),
-    ...notCovered(userAcls(before, "allow"), userAcls(after, "allow")),
-  ];
-  const denied = notCovered(userAcls(after, "deny"), userAcls(before, "deny"));
-  const parts = [
-    ...(lost.length > 0 ? [`loses ${lost.join("; ")}`] : []),
-    ...(denied.length > 0 ? [`is denied ${denied.join("; ")}`] : []),
-  ];
-  return parts.length === 0 ? undefined : parts.join(", and ");
+  const losses = describeLosses(before, after);
+  if (after.state !== "locked" || before?.state === "locked") return losses;
+  return losses === undefined
+    ? `locked: ${LOCK_EFFECT}, but keeps its ACLs, quotas and Secret${note}`
+    : `locked: ${LOCK_EFFECT}${note}; it also ${losses}`;
 }
 
 const toRevocation = (user: string, text: string): Revocation => ({ user, line: `${user}: ${text}` });
@@ -151,10 +159,14 @@ function describeGains(before: UserSettings | undefined, after: UserSettings): s
 export function formatUserPlan(previous: AppliedSettings, next: Settings): string[] {
   const before = new Map(Object.entries(appliedUsers(previous)));
   const admitted = Object.entries(next.users.items).flatMap(([name, user]) => {
-    if (user.state !== "present") return [];
+    if (user.state === "absent") return [];
+    const gains = describeGains(before.get(name), user);
+    // The plan that unlocks the user compares it with these settings, so it does not list these gains.
+    if (user.state === "locked")
+      return gains.length === 0 ? [] : [`${name}: once it is unlocked, it ${gains.join(", and ")}`];
     const previousState = before.get(name)?.state;
     const arrival = previousState === "present" ? [] : [previousState === "locked" ? "unlocked" : "new"];
-    const changes = [...arrival, ...describeGains(before.get(name), user)];
+    const changes = [...arrival, ...gains];
     return changes.length === 0 ? [] : [`${name}: ${changes.join(", and ")}`];
   });
   const anonymousGains = next.users.anonymous ? describeGains(anonymousUserOf(previous), next.users.anonymous) : [];

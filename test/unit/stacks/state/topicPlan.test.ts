@@ -76,16 +76,38 @@ describe("the plan of users", () => {
     assert.deepEqual(formatUserPlan(after, after), []);
   });
 
+  const producerOf = (topic: string, state: "present" | "locked" = "present", generation = 1) =>
+    loadTestSettings({
+      security: { mode: "scram" },
+      topics: { items: { orders: {}, payments: {} } },
+      users: { items: { app: { state, credential: { generation }, roles: [{ role: "producer", topics: [topic] }] } } },
+    }).settings;
+
   it("lists the permissions that a user gains or loses, by resource", () => {
-    const producerOf = (topic: string) =>
-      loadTestSettings({
-        security: { mode: "scram" },
-        topics: { items: { orders: {}, payments: {} } },
-        users: { items: { app: { roles: [{ role: "producer", topics: [topic] }] } } },
-      }).settings;
     assert.deepEqual(formatUserPlan(producerOf("orders"), producerOf("payments")), [
       'app: loses Write on topic "orders"',
       'app: gains Write on topic "payments"',
+    ]);
+  });
+
+  it("lists the permissions that change when a user is locked", () => {
+    assert.deepEqual(formatUserPlan(producerOf("orders"), producerOf("payments", "locked")), [
+      'app: locked: it can no longer log in, read or write; it also loses Write on topic "orders"',
+      'app: once it is unlocked, it gains Write on topic "payments"',
+    ]);
+  });
+
+  it("lists the permissions that change while a user is locked, but not its revoked password", () => {
+    assert.deepEqual(formatUserPlan(producerOf("orders", "locked"), producerOf("payments", "locked", 2)), [
+      'app: loses Write on topic "orders"',
+      'app: once it is unlocked, it gains Write on topic "payments"',
+    ]);
+  });
+
+  it("lists the permissions that change when a user is unlocked", () => {
+    assert.deepEqual(formatUserPlan(producerOf("orders", "locked"), producerOf("payments")), [
+      'app: loses Write on topic "orders"',
+      'app: unlocked, and gains Write on topic "payments"',
     ]);
   });
 });
