@@ -7,6 +7,7 @@ import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { formatBytes, formatDuration } from "../../kafka/values/units.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
+import { appliedUsers } from "../../stacks/state/rules/rule.ts";
 import { findRevokedAccess } from "../../stacks/state/userPlan.ts";
 import { findAdditionalListenerEffect, type ListenerEffect } from "./additionalListeners.ts";
 import { findListenerOptionEffects } from "./listenerOptions.ts";
@@ -78,12 +79,13 @@ function topicChanges(previous: AppliedSettings, next: AppliedSettings): TopicCh
   return [...declared, ...retention(UNDECLARED_TOPICS, "undeclared topics")];
 }
 
-const accessChanges = (previous: AppliedSettings, next: AppliedSettings): AccessChange[] =>
-  findRevokedAccess(previous, next as Settings).map(({ user }) => ({
-    kind: "access",
-    subject: user,
-    title: `User ${user} loses access`,
-  }));
+/** A user that is already locked has no clients that a change could affect. */
+function accessChanges(previous: AppliedSettings, next: AppliedSettings): AccessChange[] {
+  const users = new Set(findRevokedAccess(previous, next as Settings).map(({ user }) => user));
+  return [...users]
+    .filter((user) => appliedUsers(previous)[user]?.state !== "locked")
+    .map((user) => ({ kind: "access", subject: user, title: `User ${user} loses access` }));
+}
 
 /** Returns the listeners that accept connections from clients. */
 const clientListeners = (settings: AppliedSettings): KafkaListener[] =>

@@ -80,12 +80,13 @@ function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
   return formatByResource(acls.filter((acl) => !isCovered(acl)));
 }
 
-/** A locked user's ACLs count, because they apply again when it is unlocked. Its credentials are already revoked. */
-function describeLosses(before: UserSettings | undefined, after: UserSettings): string | undefined {
-  if (before === undefined || before.state === "absent") return undefined;
+/** A locked user's password is already revoked. Everything else counts, because it applies again when the user is unlocked. */
+function describeLosses(before: UserSettings | undefined, after: UserSettings): string[] {
+  if (before === undefined || before.state === "absent") return [];
   const logins = new Set(describeCredentials(after));
+  const previousLogins = describeCredentials(before.state === "locked" ? { ...before, password: false } : before);
   const lost = [
-    ...(before.state === "present" ? describeCredentials(before).filter((login) => !logins.has(login)) : []),
+    ...previousLogins.filter((login) => !logins.has(login)),
     ...notCovered(userAcls(before, "allow"), userAcls(after, "allow")),
   ];
   const denied = notCovered(userAcls(after, "deny"), userAcls(before, "deny"));
@@ -93,23 +94,20 @@ function describeLosses(before: UserSettings | undefined, after: UserSettings): 
     ...(lost.length > 0 ? [`loses ${lost.join("; ")}`] : []),
     ...(denied.length > 0 ? [`is denied ${denied.join("; ")}`] : []),
   ];
-  return parts.length === 0 ? undefined : parts.join(", and ");
+  return parts.length === 0 ? [] : [parts.join(", and ")];
 }
 
 /**
- * Describes the access that a user loses, if any.
+ * Describes the access that a user loses.
  * @param before undefined if the previous settings don't list the user. The user may still exist in Kafka, because
  * omitting a user removes nothing.
  */
-function describeRevocation(before: UserSettings | undefined, after: UserSettings): string | undefined {
+function describeRevocations(before: UserSettings | undefined, after: UserSettings): string[] {
   const note = describeCertificates(before ?? after).length > 0 ? `; ${CERTIFICATE_LOCK_EFFECT}` : "";
   if (after.state === "absent" && before?.state !== "absent")
-    return `removed${before ? "" : " if it exists"}, with its password, ACLs and quotas${note}`;
-  const losses = describeLosses(before, after);
-  if (after.state !== "locked" || before?.state === "locked") return losses;
-  return losses === undefined
-    ? `locked: ${LOCK_EFFECT}, but keeps its ACLs, quotas and Secret${note}`
-    : `locked: ${LOCK_EFFECT}${note}; it also ${losses}`;
+    return [`removed${before ? "" : " if it exists"}, with its password, ACLs and quotas${note}`];
+  const isNewlyLocked = after.state === "locked" && before?.state !== "locked";
+  return [...(isNewlyLocked ? [`locked: ${LOCK_EFFECT}${note}`] : []), ...describeLosses(before, after)];
 }
 
 const toRevocation = (user: string, text: string): Revocation => ({ user, line: `${user}: ${text}` });
@@ -120,13 +118,12 @@ const toRevocation = (user: string, text: string): Revocation => ({ user, line: 
  */
 export function findRevokedAccess(previous: AppliedSettings | undefined, { users }: Settings): Revocation[] {
   const before = new Map(Object.entries(appliedUsers(previous ?? {})));
-  const declared = Object.entries(users.items).flatMap(([name, user]) => {
-    const text = describeRevocation(before.get(name), user);
-    return text === undefined ? [] : [toRevocation(name, text)];
-  });
+  const declared = Object.entries(users.items).flatMap(([name, user]) =>
+    describeRevocations(before.get(name), user).map((text) => toRevocation(name, text)),
+  );
   // An omitted user keeps its password, but only declared certificates may have ACLs.
   const omitted = [...before].flatMap(([name, user]) => {
-    const lost = user.state === "present" && !Object.hasOwn(users.items, name) ? describeCertificates(user) : [];
+    const lost = Object.hasOwn(users.items, name) ? [] : describeCertificates(user);
     return lost.length === 0
       ? []
       : [toRevocation(name, `is no longer in the stack file, so it loses ${lost.join("; ")}`)];
@@ -136,8 +133,8 @@ export function findRevokedAccess(previous: AppliedSettings | undefined, { users
 
 /** Unlike other users, the anonymous user loses its ACLs when the settings no longer have it. */
 function findRevokedAnonymousAccess(before: UserSettings | undefined, after: UserSettings | undefined): Revocation[] {
-  const text = before && describeRevocation(before, after ?? { ...before, acls: [] });
-  return text === undefined ? [] : [toRevocation(ANONYMOUS_USER, text)];
+  if (before === undefined) return [];
+  return describeLosses(before, after ?? { ...before, acls: [] }).map((text) => toRevocation(ANONYMOUS_USER, text));
 }
 
 /** Describes the permissions that a user gains, and the certificates that can now act as the user. */

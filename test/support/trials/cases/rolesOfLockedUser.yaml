@@ -1,5 +1,5 @@
 title: "the plan lists the ACLs that a user loses when it is unlocked"
-level: pods
+level: api
 start:
   settings:
     preset: none

@@ -15,6 +15,14 @@ const SLOW_JOB_STEP_MS = 600;
 const UNSCHEDULABLE_MS = 4000;
 const SYSTEM_NAMESPACE = /^(?:default$|kube-)/;
 
+/** Reads a user's file. As in Kafka, a locked user loses its logins and the use of its ACLs, but keeps the ACLs. */
+function readRights(lines: readonly string[]): string[] {
+  if (lines.includes("absent")) return [];
+  const kept = lines.filter((line) => /^(?:account|allow) /.test(line));
+  if (lines.includes("locked")) return kept;
+  return [...lines.filter((line) => line.startsWith("login ")), ...kept, "the use of its ACLs"];
+}
+
 export async function startApiLevel(): Promise<Level> {
   const cloud = await ImitatedCloud.start();
   const api = ApiClient.fromKubeconfig(cloud.kubeconfigPath());
@@ -32,11 +40,7 @@ export async function startApiLevel(): Promise<Level> {
       for (const [key, text] of Object.entries(data)) {
         if (text.startsWith('{"loss"') && !isUsed) approvedLosses.push((JSON.parse(text) as { loss: string }).loss);
         if (!/^(?:absent$|locked$|login |allow )/m.test(text)) continue;
-        // The file of a locked or removed user still lists its ACLs, but the user cannot use them.
-        const granted = /^(?:absent|locked)$/m.test(text)
-          ? []
-          : text.split("\n").filter((line) => /^(?:login|account|allow) /.test(line));
-        access.set(key, new Set(granted));
+        access.set(key, new Set(readRights(text.split("\n"))));
       }
       if (data["id"] !== undefined) usedApprovals.add(data["id"]);
     }

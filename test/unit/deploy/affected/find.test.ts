@@ -85,7 +85,12 @@ describe("finding who is affected", function () {
 
   it("reports a user who loses access, and the user's team, even if its groups cannot be checked", async () => {
     status = 403;
-    for (const change of [{ state: "locked" }, { roles: [] }, { credential: { generation: 2 } }]) {
+    for (const change of [
+      { state: "locked" },
+      { roles: [] },
+      { state: "locked", roles: [] },
+      { credential: { generation: 2 } },
+    ]) {
       const affected = await findAffected("shop", plan(app({}), app(change)), options);
       const effect = "its Secret is in namespace billing";
       assert.deepEqual(
@@ -94,6 +99,11 @@ describe("finding who is affected", function () {
       );
       assert.match(affected.notes.join(), /^The users' groups could not be checked\. .*permission/);
     }
+  });
+
+  it("does not report a user who was already locked", async () => {
+    const affected = await findAffected("shop", plan(app({ state: "locked" }), app({ roles: [] })), options);
+    assert.deepEqual(affected?.changes ?? [], []);
   });
 
   it("loads the Kafka client only for a change that needs it", () => {

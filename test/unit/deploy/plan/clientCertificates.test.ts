@@ -53,6 +53,15 @@ describe("the plan of users with certificates", () => {
     ]);
   });
 
+  it("lists the certificates that a locked user loses", () => {
+    const locked = orders({ state: "locked" });
+    assert.deepEqual(lines(locked, orders({ credential: { generation: 2 } })), [
+      "orders: loses the certificate of generation 1",
+      "orders: unlocked, and can log in with the certificate of generation 2",
+    ]);
+    assert.deepEqual(lines(locked, {}), lines(orders(), {}));
+  });
+
   it("reports that the certificates of a locked or removed user can still connect", () => {
     for (const state of ["locked", "absent"] as const) {
       assert.match(lines(orders(), orders({ state })).join(), /its certificates can still connect/);

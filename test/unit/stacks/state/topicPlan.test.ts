@@ -92,7 +92,8 @@ describe("the plan of users", () => {
 
   it("lists the permissions that change when a user is locked", () => {
     assert.deepEqual(formatUserPlan(producerOf("orders"), producerOf("payments", "locked")), [
-      'app: locked: it can no longer log in, read or write; it also loses Write on topic "orders"',
+      "app: locked: it can no longer log in, read or write",
+      'app: loses Write on topic "orders"',
       'app: once it is unlocked, it gains Write on topic "payments"',
     ]);
   });
