@@ -2,6 +2,7 @@
  * The level without containers. It has a real engine and control plane, but no Kafka. The users and approvals that a
  * successful reconcile Job has received stand in for Kafka's state.
  */
+import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ApiClient, ignoreStatus } from "../../clouds/apiClient.ts";
 import { ImitatedCloud } from "../../clouds/imitatedCloud.ts";
@@ -13,26 +14,40 @@ import type { Level } from "./level.ts";
 
 const SLOW_JOB_STEP_MS = 600;
 const UNSCHEDULABLE_MS = 4000;
+const PASSWORDS_SECRET = "kafka-user-passwords";
 const SYSTEM_NAMESPACE = /^(?:default$|kube-)/;
 
 /** Reads a user's file. As in Kafka, a locked user loses its logins and the use of its ACLs, but keeps the ACLs. */
-function readRights(lines: readonly string[]): string[] {
+function readRights(lines: readonly string[], passwords: ReadonlyMap<string, string>): string[] {
   if (lines.includes("absent")) return [];
   const kept = lines.filter((line) => /^(?:account|allow) /.test(line));
   if (lines.includes("locked")) return kept;
-  return [...lines.filter((line) => line.startsWith("login ")), ...kept, "the use of its ACLs"];
+  // Every second generation has the same username, so only the password shows that a login has ended.
+  const logins = lines
+    .filter((line) => line.startsWith("login "))
+    .map((line) => `${line} with password #${passwords.get(line.slice("login ".length))}`);
+  return [...logins, ...kept, "the use of its ACLs"];
 }
 
 export async function startApiLevel(): Promise<Level> {
   const cloud = await ImitatedCloud.start();
   const api = ApiClient.fromKubeconfig(cloud.kubeconfigPath());
   const access = new Map<string, ReadonlySet<string>>();
+  const passwords = new Map<string, string>();
   const approvedLosses: string[] = [];
   const usedApprovals = new Set<string | undefined>();
   const unschedulableSince = new Map<string, number>();
   let hasSlowJobs = false;
 
+  async function readPasswords(namespace: string | undefined): Promise<void> {
+    const path = `/api/v1/namespaces/${namespace}/secrets/${PASSWORDS_SECRET}`;
+    const secret = await api.get<LiveObject>(path).catch(ignoreStatus(404));
+    for (const [login, password] of Object.entries(secret?.data ?? {}))
+      passwords.set(login, createHash("sha256").update(password).digest("hex").slice(0, 6));
+  }
+
   async function reconcile({ metadata, spec }: PodJson): Promise<void> {
+    await readPasswords(metadata.namespace);
     const sources = (spec.volumes ?? []).flatMap(({ projected }) => projected?.sources ?? []);
     for (const name of sources.flatMap(({ configMap }) => configMap?.name ?? [])) {
       const { data = {} } = await api.get<LiveObject>(`/api/v1/namespaces/${metadata.namespace}/configmaps/${name}`);
@@ -40,7 +55,7 @@ export async function startApiLevel(): Promise<Level> {
       for (const [key, text] of Object.entries(data)) {
         if (text.startsWith('{"loss"') && !isUsed) approvedLosses.push((JSON.parse(text) as { loss: string }).loss);
         if (!/^(?:absent$|locked$|login |allow )/m.test(text)) continue;
-        access.set(key, new Set(readRights(text.split("\n"))));
+        access.set(key, new Set(readRights(text.split("\n"), passwords)));
       }
       if (data["id"] !== undefined) usedApprovals.add(data["id"]);
     }
