@@ -276,7 +276,7 @@ async function runChecks(
       : [],
     storedObjects: request.isStateReliable === true ? selectUnchangedObjects(previous, settings, stored) : [],
     lastResumed: previous.record?.resumed,
-    podWork: planPodWork(running, settings, { rolledOut, mustRunJobs, stoppedSets, needsWindow }),
+    podWork: planPodWork(running, settings, { rolledOut, live, mustRunJobs, stoppedSets, needsWindow }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -86,7 +86,8 @@ export function formatPodChanges(plan: OperationResult): string[] {
     const isPredicted =
       nodeSet?.restart === true || announcesKsqldbRestart(plan, step) || (isNodeSetStep(step) && step.op === "update");
     const restart = isPredicted ? [] : formatRestart(step, pods, undoesEdits);
-    const isScalingPredicted = nodeSet !== undefined && nodeSet.replicas[0] !== nodeSet.replicas[1];
+    const isScalingPredicted =
+      nodeSet !== undefined && (nodeSet.replicas[0] !== nodeSet.replicas[1] || nodeSet.orphans !== undefined);
     const scaling = isScalingPredicted ? [] : formatScaling(pods);
     return restart.length + scaling.length === 0 ? [] : [{ step, nodeSet, restart, changes: [...restart, ...scaling] }];
   });

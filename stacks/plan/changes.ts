@@ -17,7 +17,9 @@ import { interruptedDeploymentSettings, withUnmanagedTopics } from "../state/his
 import { formatCertificateRestarts } from "../state/indirectRestarts/certificates.ts";
 import { formatKsqldbMove } from "../state/indirectRestarts/ksqldb.ts";
 import { planPodChangesWithHistory } from "../state/interruptedPods.ts";
+import { withOrphans } from "../state/livePods/orphans.ts";
 import type { RolledOutTemplates } from "../state/livePods/sets.ts";
+import type { LiveObjects } from "../state/manualEdits/objects.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 import { planRollback } from "../state/rollback/obstacles.ts";
 import { formatTopicPlan } from "../state/topicPlan.ts";
@@ -38,6 +40,7 @@ interface ChangeContext {
   readonly stackFile?: object;
   /** Shows which restarts are still needed after an interrupted deployment. */
   readonly rolledOut?: RolledOutTemplates;
+  readonly live?: LiveObjects;
   /** The brokers that the deployment removes. */
   readonly removed?: RemovedBrokers;
 }
@@ -49,12 +52,12 @@ interface ChangeContext {
 export function planChanges(
   previous: PreviousUpdate,
   settings: Settings,
-  { stackFile = {}, rolledOut = {}, removed = {} }: ChangeContext = {},
+  { stackFile = {}, rolledOut = {}, live = [], removed = {} }: ChangeContext = {},
 ): PlannedChanges {
   const { applied } = previous;
   const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
   if (applied === undefined || before === undefined || before instanceof Error) return NO_CHANGES;
-  const nodeSets = planPodChangesWithHistory(previous, applied, settings, rolledOut);
+  const nodeSets = withOrphans(planPodChangesWithHistory(previous, applied, settings, rolledOut), live);
   const rollback = planRollback(previous, settings, nodeSets);
   return {
     restarts: {

@@ -4,6 +4,7 @@
  * is registered.
  */
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { listRemainingPods } from "../state/restartPlan.ts";
 import type { PlatformPlan } from "./types.ts";
 
 export const CHANGED_SINCE_PREVIEW_RULE_ID = "changed-meanwhile";
@@ -13,7 +14,9 @@ export type ChangedSincePreview = "state" | "settings" | "cluster";
 
 /** Lists the effects that depend on the running cluster. A deployment may have fewer of them than its plan, but no others. */
 const listLiveEffects = ({ restarts, manualChanges, revocations, volumes }: PlatformPlan): string[] => [
-  ...restarts.nodeSets.flatMap(({ name, restart }) => (restart ? `a restart of StatefulSet ${name}` : [])),
+  ...restarts.nodeSets.flatMap((set) =>
+    (set.restart ? listRemainingPods(set) : []).map((ordinal) => `a restart of pod ${set.name}-${ordinal}`),
+  ),
   ...restarts.nodeSets.flatMap(({ name, scaledUpTo }) =>
     scaledUpTo === undefined ? [] : `a manual scale-up of StatefulSet ${name} to ${scaledUpTo} pods`,
   ),

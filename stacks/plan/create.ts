@@ -7,7 +7,7 @@ import { doubtsCluster } from "../ownership/deployment.ts";
 import type { RolledOutTemplates } from "../state/livePods/sets.ts";
 import { formatDownPodWarnings } from "../state/livePods/warnings.ts";
 import type { ManualChanges } from "../state/manualChanges.ts";
-import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
+import type { LiveObjects } from "../state/manualEdits/objects.ts";
 import type { PreviousUpdate, RolloutRecord, StoredPlatform } from "../state/read.ts";
 import { digestChange, digestPlanBasis, planChanges } from "./changes.ts";
 import { assertKeepsToPlan } from "./confirmed.ts";
@@ -21,7 +21,7 @@ interface PlanSources {
   readonly decision: WindowDecision;
   readonly removals: Removals;
   readonly rollout: RolloutRecord;
-  readonly live: readonly LiveKubernetesObject[];
+  readonly live: LiveObjects;
   readonly rolledOut: RolledOutTemplates;
   readonly manualChanges: ManualChanges;
   readonly warnings: readonly SettingsProblem[];
@@ -42,7 +42,7 @@ export function createPlan(sources: PlanSources): PlatformPlan {
     basis: digestPlanBasis(previous, basisSettings, deletedPlatforms),
     change: digestChange(previous, settings, lostData),
     ...removals,
-    ...planChanges(decision.previous, settings, { stackFile: loaded.stackFile, rolledOut, removed: rollout }),
+    ...planChanges(decision.previous, settings, { stackFile: loaded.stackFile, rolledOut, live, removed: rollout }),
     manualChanges: manualChanges.changes,
     missingObjects: isPlatformFound ? manualChanges.missingObjects : [],
     runningReplicas: manualChanges.runningReplicas,

@@ -6,8 +6,9 @@ import type { Settings } from "../../components/settings.ts";
 import { statefulSetOfPod } from "../../kafka/values/podNames.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
+import { withOrphans } from "./livePods/orphans.ts";
 import { listLiveStatefulSets, type RolledOutTemplates } from "./livePods/sets.ts";
-import type { LiveKubernetesObject } from "./manualEdits/objects.ts";
+import type { LiveKubernetesObject, LiveObjects } from "./manualEdits/objects.ts";
 import type { PreviousUpdate } from "./read.ts";
 import type { PodSetChange } from "./restartPlan.ts";
 import { planRollback } from "./rollback/obstacles.ts";
@@ -29,19 +30,20 @@ export interface StoppedNodeSet {
 /** What the checks before the deployment have found. */
 interface DeploymentFindings extends Pick<PodWork, "needsWindow"> {
   readonly rolledOut?: RolledOutTemplates | undefined;
+  readonly live?: LiveObjects;
   /** Whether every Job must run, for example because nodes were added or stopped by hand. */
   readonly mustRunJobs?: boolean;
   readonly stoppedSets?: readonly StoppedNodeSet[];
 }
 
 /**
- * `previous`, `settings` and `rolledOut` must be those from which the restart plan is built.
+ * `previous`, `settings`, `rolledOut` and `live` must be those from which the restart plan is built.
  * @returns undefined if no deployment has finished, or if its settings are unreadable
  */
 export function planPodWork(
   previous: PreviousUpdate,
   settings: Settings,
-  { rolledOut = {}, mustRunJobs = false, stoppedSets = [], needsWindow = false }: DeploymentFindings = {},
+  { rolledOut = {}, live = [], mustRunJobs = false, stoppedSets = [], needsWindow = false }: DeploymentFindings = {},
 ): PodWork | undefined {
   const changes = planPodChangesIfKnown(previous, settings, rolledOut);
   if (changes === undefined) return undefined;
@@ -52,7 +54,7 @@ export function planPodWork(
       return [change.name, { ...work, existing }];
     }),
   );
-  const rollbackObstacle = planRollback(previous, settings, changes)?.obstacle;
+  const rollbackObstacle = planRollback(previous, settings, withOrphans(changes, live))?.obstacle;
   return {
     isResumed: mustRunJobs || isUnfinished(previous),
     needsWindow,

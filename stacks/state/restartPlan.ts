@@ -32,6 +32,8 @@ export interface PodSetChange {
   readonly started?: number;
   /** The number of pods that are left, if somebody has scaled the set down. The others start again instead of restarting. */
   readonly left?: number;
+  /** The ordinals of the pods that still run, if somebody has deleted the StatefulSet. The others start again instead of restarting. */
+  readonly orphans?: readonly number[];
   /** The number of pods that exist, if somebody has scaled the set up. */
   readonly scaledUpTo?: number;
   /** The claims of the removed brokers. They are listed only for a stack with pools, where their names vary. */
@@ -177,32 +179,56 @@ const CONDITIONS = {
   done: "",
 } as const;
 
-function formatPodSetChange({
-  label,
-  name,
+const listOrdinals = (from: number, to: number): number[] =>
+  Array.from({ length: to - from }, (_, index) => from + index);
+
+/** @param ordinals in ascending order */
+function formatPods(set: string, ordinals: readonly number[]): string {
+  const [first = 0, last = 0] = [ordinals[0], ordinals.at(-1)];
+  const isRange = ordinals.length > 1 && last - first + 1 === ordinals.length;
+  return (isRange ? [first, last] : ordinals).map((ordinal) => `${set}-${ordinal}`).join(isRange ? " to " : ", ");
+}
+
+/** Returns the ordinals of the pods that exist and stay. If the template changes, these are the pods that restart. */
+export function listRemainingPods({
   replicas: [deployed, after],
-  started,
+  started = 0,
   left,
+  orphans,
   scaledUpTo,
-  keptClaims = [],
-  hasOtherPools,
-  batchSize,
-  restart,
-  reasons: because,
-  live,
-  interruption,
-  hasManualFix,
-}: PodSetChange): string[] {
+}: PodSetChange): number[] {
+  const count = left ?? Math.max(started, Math.min(scaledUpTo ?? deployed, after));
+  return listOrdinals(0, count).filter((ordinal) => orphans?.includes(ordinal) ?? true);
+}
+
+function formatPodSetChange(change: PodSetChange): string[] {
+  const {
+    label,
+    name,
+    replicas: [deployed, after],
+    started,
+    orphans,
+    scaledUpTo,
+    keptClaims = [],
+    hasOtherPools,
+    batchSize,
+    restart,
+    reasons: because,
+    live,
+    interruption,
+    hasManualFix,
+  } = change;
   const before = scaledUpTo ?? deployed;
   if (before === 0 && after === 0) return [];
-  const podRange = (from: number, to: number) =>
-    to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
-  const kept = Math.min(before, after);
-  const remaining = left ?? Math.max(started ?? 0, kept);
-  const start = `${kept - remaining === 1 ? "starts" : "start"} again after a manual scale-down`;
+  const podRange = (from: number, to: number) => formatPods(name, listOrdinals(from, to));
+  const remaining = listRemainingPods(change);
+  const gone = listOrdinals(0, Math.min(before, after)).filter((ordinal) => !remaining.includes(ordinal));
+  const start = `${gone.length === 1 ? "starts" : "start"} again after a manual ${orphans ? "deletion" : "scale-down"}`;
   const addition = `${after - before === 1 ? "is" : "are"} added${started === undefined ? "" : CONDITIONS.continued}`;
   const pace = batchSize ? `one first and then up to ${batchSize} at a time that share no partition` : "one at a time";
-  const how = remaining > 1 ? `restart, ${pace}` : hasOtherPools ? "restarts" : "restarts, with downtime";
+  // The restart Job waits for the pods that start again before it stops another one.
+  const hasOtherPods = hasOtherPools === true || gone.length > 0;
+  const how = remaining.length > 1 ? `restart, ${pace}` : hasOtherPods ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const manualCondition = hasManualFix ? ", unless a manual change has done so" : "";
   const condition = interruption === undefined ? manualCondition : CONDITIONS[interruption];
@@ -211,8 +237,10 @@ function formatPodSetChange({
     ...(after > before ? [`${label}: ${podRange(before, after)} ${addition}`] : []),
     ...(after < before ? [`${label}: ${podRange(after, before)} ${removal}`] : []),
     ...(keptClaims.length > 0 ? [`  claims that stay: ${keptClaims.join(", ")}`] : []),
-    ...(left === undefined ? [] : [`${label}: ${podRange(left, kept)} ${start}`]),
-    ...(restart && remaining > 0 ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`] : []),
+    ...(gone.length > 0 ? [`${label}: ${formatPods(name, gone)} ${start}`] : []),
+    ...(restart && remaining.length > 0
+      ? [`${label}: ${formatPods(name, remaining)} ${how}${condition}, because of`]
+      : []),
     ...(restart ? reasons : []),
     ...(interruption === "done"
       ? [`${label}: no restart; the interrupted deployment has already applied`, ...reasons]

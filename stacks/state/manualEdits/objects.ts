@@ -26,6 +26,8 @@ export interface NameSearchResult {
 export interface LiveObjects extends ReadonlyArray<LiveKubernetesObject> {
   /** Searches the same cluster regardless of labels. It is absent if the list does not come from a cluster. */
   readonly findByName?: (objects: readonly DesiredObject[]) => Promise<NameSearchResult>;
+  /** Whether the account may not list pods. */
+  readonly lacksPods?: boolean;
 }
 export type LiveObjectLookup = (settings: Settings) => Promise<LiveObjects>;
 
@@ -168,7 +170,7 @@ export async function listLiveObjects(client: KubernetesClient, settings: Settin
   const manifest = { metadata: { labels: {} } };
   const pods = { kind: "Pod", name: "", namespace: settings.namespace.name, manifest, ignoredPaths: [] };
   const labelled = await listGroups([...listDesiredObjects(settings), pods], () => ({ labelSelector: LABEL_SELECTOR }));
-  return Object.assign(labelled, { findByName });
+  return Object.assign(labelled, { findByName, lacksPods: !isListable(pods) });
 }
 
 type ObjectList = Promise<{ readonly items: readonly KubernetesObject[] }>;

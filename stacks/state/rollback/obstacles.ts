@@ -98,6 +98,9 @@ function findObstacle(
   const isResized = ({ replicas: [before, after], started, left }: PodSetChange): boolean =>
     before !== after || (started ?? left) !== undefined;
   if (changes.some(isResized)) return "the number of nodes changes too";
+  // The rollback restores only a template with which a pod is Ready.
+  const deleted = changes.find(({ orphans }) => orphans?.length === 0);
+  if (deleted) return `StatefulSet ${deleted.name} was deleted together with its pods`;
   const own = findIrreversibleSetting(applied, flattenAppliedSettings(settings));
   if (own !== undefined) return `${own} changes, which is not safe to roll back`;
   for (const values of [...interruptedDeploymentSettings(previous), ...unfinishedNodeSettings(previous)]) {

@@ -60,16 +60,18 @@ export interface ListedRestart {
   readonly isCertain: boolean;
 }
 
-/** Returns the pods of the lines in which a range of pods is followed by `verb`. */
+function expandRange(pods: string): string[] {
+  const [, set, first, last] = /^([\w-]+)-(\d+) to [\w-]+-(\d+)$/.exec(pods) ?? [];
+  if (set === undefined) return pods.split(", ");
+  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, index) => `${set}-${Number(first) + index}`);
+}
+
+/** Returns the pods of the lines in which a range or a list of pods is followed by `verb`. */
 export function listPods(lines: readonly string[], verb: RegExp): ListedRestart[] {
   return lines.flatMap((line) => {
-    const [, set, first, last = first, rest = ""] =
-      /^[^:]+: ([\w-]+)-(\d+)(?: to [\w-]+-(\d+))? (.*)$/.exec(line) ?? [];
-    if (set === undefined || !verb.test(rest)) return [];
-    return Array.from({ length: Number(last) - Number(first) + 1 }, (_, index) => ({
-      pod: `${set}-${Number(first) + index}`,
-      isCertain: !/interrupted deployment|manual change/.test(rest),
-    }));
+    const [, pods, rest = ""] = /^[^:]+: ([\w-]+-\d+(?:(?: to |, )[\w-]+-\d+)*) (.*)$/.exec(line) ?? [];
+    if (pods === undefined || !verb.test(rest)) return [];
+    return expandRange(pods).map((pod) => ({ pod, isCertain: !/interrupted deployment|manual change/.test(rest) }));
   });
 }
 

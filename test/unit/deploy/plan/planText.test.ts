@@ -225,6 +225,18 @@ Warnings:
     assert.equal(formatDeployPlan(planOf([], { isUpToDate: true })), 'No changes. Stack "shop" is up to date.');
   });
 
+  it("does not list the pods of a deleted StatefulSet as added, if the restart lists them", () => {
+    const plan = planOfChange({}, { kafka: { heap: "900m" } });
+    const nodeSets = plan.restarts.nodeSets.map((set) => (set.restart ? { ...set, orphans: [] } : set));
+    const recreated = object("create", "StatefulSet kafka", { next: { replicas: 3 } });
+    assert.deepEqual(
+      linesOf(planOf([recreated], {}, { ...plan, restarts: { ...plan.restarts, nodeSets } }), "Pods").filter((line) =>
+        /^brokers|^StatefulSet/.test(line),
+      ),
+      ["brokers: kafka-0 to kafka-2 start again after a manual deletion"],
+    );
+  });
+
   it("describes a first deployment", () => {
     const input: SettingsInput = { topics: { items: { orders: {} } }, ui: { enabled: true } };
     const plan = planOf([applied(undefined, input), object("create", "StatefulSet kafka", { next: { replicas: 3 } })]);

@@ -51,12 +51,25 @@ describe("the changes since a preview", () => {
     assert.match(changes(undefined, confirmed).join("\n"), /^\[changed-meanwhile\] cluster: a platform that [^\n]+$/);
   });
 
+  /** Returns the restart of a deleted StatefulSet that has left these pods. */
+  function restartOf(orphans: readonly number[]): PlatformPlan["restarts"] {
+    const { restarts } = planOfChange({}, { kafka: { heap: "900m" } });
+    return { ...restarts, nodeSets: restarts.nodeSets.map((set) => ({ ...set, orphans })) };
+  }
+
+  it("include the restart of a pod that was gone during the preview", () => {
+    assert.deepEqual(
+      changes({ ...confirmed, restarts: restartOf([0, 2]) }, { ...confirmed, restarts: restartOf([0, 1, 2]) }),
+      ["[changed-meanwhile] cluster: a restart of pod kafka-1"],
+    );
+  });
+
   const billing = (state: "present" | "absent"): SettingsInput => ({
     security: { mode: "scram" },
     users: { items: { billing: { state } } },
   });
   const LIVE_EFFECTS: Readonly<Record<string, Partial<PlatformPlan>>> = {
-    "a restart of StatefulSet kafka": { restarts: planOfChange({}, { kafka: { heap: "900m" } }).restarts },
+    "a restart of pod kafka-1": { restarts: restartOf([1]) },
     "a manual scale-up of StatefulSet kafka to 4 pods": {
       restarts: {
         ...confirmed.restarts,

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
+import { planChanges } from "../../../../stacks/plan/changes.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.ts";
 import { readOversizedOrphans } from "../../../../stacks/state/livePods/orphans.ts";
@@ -71,6 +72,33 @@ describe("a StatefulSet that was deleted by hand", () => {
       })?.sets["kafka"]?.existing,
       0,
     );
+  });
+
+  it("has a restart in the plan only for the pods that still run", () => {
+    const headings = (live: LiveKubernetesObject[]): string[] =>
+      formatRestartPlan(planChanges(deployed(OLD), settings(NEW), { live }).restarts.nodeSets).filter((line) =>
+        line.startsWith("brokers: "),
+      );
+    const [set = assert.fail(), ...pods] = brokers(OLD, [OLD, OLD, OLD]);
+    assert.deepEqual(headings([service]), ["brokers: kafka-0 to kafka-2 start again after a manual deletion"]);
+    assert.deepEqual(headings([service, ...pods.toSpliced(1, 1)]), [
+      "brokers: kafka-1 starts again after a manual deletion",
+      "brokers: kafka-0, kafka-2 restart, one at a time, because of",
+    ]);
+    assert.equal(headings([service, ...pods.slice(2)]).at(-1), "brokers: kafka-2 restarts, because of");
+    for (const live of [[service, ...pods], [service, set], [], Object.assign([service], { lacksPods: true })])
+      assert.deepEqual(headings(live), ["brokers: kafka-0 to kafka-2 restart, one at a time, because of"]);
+  });
+
+  it("rules out a rollback, in the plan and for the Job, if none of its pods is left", () => {
+    const stack = (size: string): SettingsInput => ({ ...combined, ...heap(size), repair: { enabled: true } });
+    const [previous, next] = [deployed(stack("700m")), settings(stack("800m"))];
+    const obstacles = (live: LiveKubernetesObject[]) => [
+      planChanges(previous, next, { live }).restarts.rollback?.obstacle,
+      planPodWork(previous, next, { live })?.rollbackObstacle,
+    ];
+    assert.deepEqual(obstacles([service]), Array(2).fill("StatefulSet kafka was deleted together with its pods"));
+    assert.deepEqual(obstacles([service, ...all.slice(2)]), [undefined, undefined]);
   });
 
   it("is not reported if its pods still run, or if nothing could be listed", () => {

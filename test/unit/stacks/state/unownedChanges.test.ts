@@ -187,9 +187,17 @@ describe("missing objects", () => {
     };
     const api = new Proxy({}, { get: (_, method: string) => (query: Query) => list(method, query) });
     const client = new Proxy({}, { get: () => api }) as KubernetesClient;
-    const found = await findManualChanges(FINISHED, SETTINGS, () => listLiveObjects(client, SETTINGS), { stored });
-    return { ...found, searches, names: found.missingObjects.map(({ name }) => name) };
+    const listed = await listLiveObjects(client, SETTINGS);
+    const found = await findManualChanges(FINISHED, SETTINGS, () => Promise.resolve(listed), { stored });
+    return { ...found, searches, lacksPods: listed.lacksPods, names: found.missingObjects.map(({ name }) => name) };
   }
+
+  it("cannot include pods if the account may not list them", async () => {
+    assert.deepEqual(
+      [(await check(ALL, STORED)).lacksPods, (await check(ALL, STORED, "Pod")).lacksPods],
+      [false, true],
+    );
+  });
 
   it("cost no request, and cause no warning, if the cluster has every object", async () => {
     const { searches, missingObjects, missingObjectWarnings, warnings } = await check(ALL, STORED);
