@@ -5,32 +5,14 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
-  - {level: api, seed: 88776264, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776265, steps: 25, commit: 849973d9}
-  - {level: pods, seed: 88526712, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776266, steps: 25, commit: 849973d9}
-  - {level: pods, seed: 88526713, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776267, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776268, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776269, steps: 25, commit: 849973d9}
-  - {level: pods, seed: 88526714, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776270, steps: 25, commit: 849973d9}
-  - {level: api, seed: 88776271, steps: 25, commit: 849973d9}
-  - {level: pods, seed: 88526715, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630857, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630858, steps: 25, commit: 849973d9}
-  - {level: pods, seed: 88526716, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630859, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630860, steps: 25, commit: 849973d9}
-  - {level: pods, seed: 88526717, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630861, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630862, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630863, steps: 25, commit: 849973d9}
-  - {level: api, seed: 90630864, steps: 25, commit: 849973d9}
-  - {level: api, seed: 27979615, steps: 25, commit: 849973d9}
-  - {level: api, seed: 27979616, steps: 25, commit: 849973d9}
-  - {level: api, seed: 30257863, steps: 25, commit: 849973d9}
-  - {level: api, seed: 30257864, steps: 25, commit: 849973d9}
-  - {level: api, seed: 27979617, steps: 25, commit: 849973d9}
-  - {level: api, seed: 27979618, steps: 25, commit: 849973d9}
-  - {level: api, seed: 27979619, steps: 25, commit: 849973d9}
+  - {level: api, seed: 98677074, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677075, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677076, steps: 25, commit: 0d32fd54}
+  - {level: pods, seed: 70417110, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677077, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677078, steps: 25, commit: 0d32fd54}
+  - {level: pods, seed: 70417111, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677079, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677080, steps: 25, commit: 0d32fd54}
+  - {level: pods, seed: 70417112, steps: 25, commit: 0d32fd54}
+  - {level: api, seed: 98677081, steps: 25, failed: true, commit: 0d32fd54}
