@@ -1,4 +1,5 @@
 /** Determines how far a stack's last deployment got, for `status` and `preview`. */
+import { formatAppliedValues } from "../../stacks/state/appliedSettings.ts";
 import { isInterrupted } from "../../stacks/state/history.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
@@ -46,13 +47,14 @@ export async function findRunningDeploymentWarnings(stack: string, options: Engi
   return [{ severity: "warning", text }];
 }
 
+const readStash = ({ resources }: ExportedState, name: string): unknown =>
+  resources?.find(({ urn }) => urn.endsWith(`::pulumi:index:Stash::${name}`))?.outputs?.["input"];
+
 /** Reads the records that the program writes at the start of a deployment and once Kafka has its new settings. */
 export function readPreviousRecords(state: ExportedState): PreviousUpdate {
-  const stash = (name: string): unknown =>
-    state.resources?.find(({ urn }) => urn.endsWith(`::pulumi:index:Stash::${name}`))?.outputs?.["input"];
   const { appliedShape, stepsFinished } = stackOutputsOf(state);
-  const begun = parseRolloutRecord(stash(ROLLOUT_STASH_NAME) as StoredRolloutRecord | undefined);
-  const finished = parseFinishedUpdateRecord(stash(FINISHED_UPDATE_STASH_NAME));
+  const begun = parseRolloutRecord(readStash(state, ROLLOUT_STASH_NAME) as StoredRolloutRecord | undefined);
+  const finished = parseFinishedUpdateRecord(readStash(state, FINISHED_UPDATE_STASH_NAME));
   const applied = finished?.settings ?? parseAppliedOutput(appliedShape);
   if (applied === undefined) return { record: begun };
   return { applied, ...resolveProgress(begun, finished?.number, stepsFinished as RolloutProgress | undefined) };
@@ -61,7 +63,21 @@ export function readPreviousRecords(state: ExportedState): PreviousUpdate {
 function readRecordedProgress(state: ExportedState): DeploymentProgress {
   const previous = readPreviousRecords(state);
   if (previous.applied === undefined) return previous.record === undefined ? "none" : "unfinished";
-  return isInterrupted(previous) ? "unfinished" : "finished";
+  return isInterrupted(previous) || hasOutdatedOutputs(state) ? "unfinished" : "finished";
+}
+
+/**
+ * The program records its settings as applied before the health checks and the repair's list, whereas Pulumi stores the
+ * outputs only after the last step. A deployment that is killed in between leaves no entry in the history.
+ */
+function hasOutdatedOutputs(state: ExportedState): boolean {
+  const { appliedShape, stepsFinished } = stackOutputsOf(state);
+  const exported = parseAppliedOutput(appliedShape);
+  const finished = parseFinishedUpdateRecord(readStash(state, FINISHED_UPDATE_STASH_NAME));
+  // A custom program need not export these outputs.
+  if (exported === undefined || finished === undefined) return false;
+  const hasOtherNumber = typeof stepsFinished === "number" && stepsFinished !== finished.number;
+  return hasOtherNumber || formatAppliedValues(exported) !== formatAppliedValues(finished.settings);
 }
 
 const hasOpenSteps = (state: ExportedState): boolean =>

@@ -82,6 +82,21 @@ export function summarizeRepair(
   return isWaiting ? { state: "waiting", waitingSince: begunAt, recent } : { state: "on", recent };
 }
 
+/** The Pulumi state does not show every deployment that was killed, for example if it changed no setting. */
+export function findRepairProblems(
+  { repair, deployment }: Pick<PlatformStatus, "repair" | "deployment">,
+  { command }: Pick<StatusContext, "command">,
+): StatusFinding[] {
+  if (repair?.state !== "waiting" || deployment !== "finished") return [];
+  return [
+    {
+      message: "Nothing is repaired, because the repair has no list of the last deployment's objects.",
+      detail: "That deployment may have been killed. To write the list, run:",
+      command: command("up", "--refresh"),
+    },
+  ];
+}
+
 export function findRepairWarnings(
   { pause, repair, checkedAt }: Pick<PlatformStatus, "pause" | "repair" | "checkedAt">,
   { report }: RepairView,

@@ -23,7 +23,7 @@ import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
 import { findDueDeployment, summarizePending } from "./pending.ts";
 import { readZooKeeperQuorum, withMissingMembers } from "./quorum.ts";
-import { findRepairWarnings, readRepairView, summarizeRepair } from "./repair.ts";
+import { findRepairProblems, findRepairWarnings, readRepairView, summarizeRepair } from "./repair.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
 import { describeFailedRestarts, describeOutdatedPods } from "./restarts.ts";
 import { readSecretCertificates } from "./secretCertificates.ts";
@@ -148,6 +148,7 @@ export async function collectStatus(
           ...describeFailedRestarts(workloads, facts.deployment),
           ...failedJobs,
           ...describeUnfinishedDeployment(facts.deployment, context),
+          ...findRepairProblems(facts, context),
         ];
   const health =
     problems.length > 0 ? "unhealthy" : kafka.metadata && missing.warnings.length === 0 ? "healthy" : "unknown";

@@ -29,6 +29,13 @@ describe("the progress of the last deployment", () => {
   const failed = entry("failed", { resourceChanges: { update: 1 } });
   const earlier = entry("succeeded", { endTime: "2026-01-01T11:00:00.000Z" });
   const unready = stateOf(begun(), applied, { urn: "job", type: "job", initErrors: ["failed"] });
+  const withOutputs = (appliedShape: string, stepsFinished = 1) =>
+    stateOf(
+      begun(),
+      stash("applied", { format: 2, number: 1, settings: { b: "2", a: "1" } }),
+      root({ appliedShape, stepsFinished }),
+    );
+  const killed = withOutputs("a = 1\nb = 1\n");
   const legacy = stateOf(
     stash("steps", { number: 1, begun: [] }),
     stash("applied", "digest"),
@@ -58,6 +65,10 @@ describe("the progress of the last deployment", () => {
     ["finished", "the state was edited afterwards", finished, [earlier]],
     ["finished", "the first release wrote the state", legacy, [succeeded]],
     ["running", "an operation is pending and the state is newer than the history", pending, [earlier]],
+    ["finished", "the outputs have the applied settings", withOutputs("a = 1\nb = 2\n"), [earlier]],
+    ["running", "it has applied its settings, but has not stored its outputs", killed, [earlier]],
+    ["unfinished", "a refusal followed a deployment that did not store its outputs", killed, [refused, earlier]],
+    ["unfinished", "the outputs are those of an earlier rollout", withOutputs("a = 1\nb = 2\n", 0), undefined],
     ["running", "the backend reports it", finished, [{ kind: "update", result: "in-progress" }]],
   ];
   for (const [expected, when, state, history] of cases)

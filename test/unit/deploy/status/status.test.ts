@@ -159,7 +159,7 @@ describe("status", () => {
       );
     });
 
-    it("shows since when the repair waits for a deployment", async () => {
+    it("shows since when the repair waits, which is a problem if no deployment is unfinished", async () => {
       const managedFields = [{ time: inMs(-2 * HOUR_MS) }];
       const marker = { metadata: { name: "kafka-deployment", managedFields }, data: { revision: "2" } };
       api.objects["configmaps"] = [marker];
@@ -170,8 +170,14 @@ describe("status", () => {
         api.objects["secrets"] = [list, ...(api.objects["secrets"] ?? [])];
         return read();
       };
-      assert.match(formatStatus(await readWithList("1")), /^Repair +waiting for 2h, until a deployment finishes$/m);
-      assert.equal((await readWithList("2")).repair?.state, "on");
+      const waiting = await readWithList("1");
+      assert.match(formatStatus(waiting), /^Repair +waiting for 2h, until a deployment finishes$/m);
+      assert.deepEqual(
+        waiting.problems.map(({ command }) => command),
+        [contextOf().command("up", "--refresh")],
+      );
+      const { health, repair } = await readWithList("2");
+      assert.deepEqual([health, repair?.state], ["healthy", "on"]);
     });
 
     it("warns about a suspended CronJob", async () => {
