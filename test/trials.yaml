@@ -5,14 +5,5 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
-  - {level: api, seed: 98677074, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677075, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677076, steps: 25, commit: 0d32fd54}
-  - {level: pods, seed: 70417110, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677077, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677078, steps: 25, commit: 0d32fd54}
-  - {level: pods, seed: 70417111, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677079, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677080, steps: 25, commit: 0d32fd54}
-  - {level: pods, seed: 70417112, steps: 25, commit: 0d32fd54}
-  - {level: api, seed: 98677081, steps: 25, failed: true, commit: 0d32fd54}
+  - {level: api, seed: 88305222, steps: 25, commit: 38b46c48}
+  - {level: api, seed: 88305223, steps: 25, commit: 38b46c48}
