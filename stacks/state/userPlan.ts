@@ -106,7 +106,7 @@ function describeRevocations(before: UserSettings | undefined, after: UserSettin
   const note = describeCertificates(before ?? after).length > 0 ? `; ${CERTIFICATE_LOCK_EFFECT}` : "";
   if (after.state === "absent" && before?.state !== "absent")
     return [`removed${before ? "" : " if it exists"}, with its password, ACLs and quotas${note}`];
-  const isNewlyLocked = after.state === "locked" && before?.state !== "locked";
+  const isNewlyLocked = after.state === "locked" && (before === undefined || before.state === "present");
   return [...(isNewlyLocked ? [`locked: ${LOCK_EFFECT}${note}`] : []), ...describeLosses(before, after)];
 }
 

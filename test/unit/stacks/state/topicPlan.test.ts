@@ -76,7 +76,7 @@ describe("the plan of users", () => {
     assert.deepEqual(formatUserPlan(after, after), []);
   });
 
-  const producerOf = (topic: string, state: "present" | "locked" = "present", generation = 1) =>
+  const producerOf = (topic: string, state: "present" | "locked" | "absent" = "present", generation = 1) =>
     loadTestSettings({
       security: { mode: "scram" },
       topics: { items: { orders: {}, payments: {} } },
@@ -102,6 +102,12 @@ describe("the plan of users", () => {
     assert.deepEqual(formatUserPlan(producerOf("orders", "locked"), producerOf("payments", "locked", 2)), [
       'app: loses Write on topic "orders"',
       'app: once it is unlocked, it gains Write on topic "payments"',
+    ]);
+  });
+
+  it("revokes nothing if a removed user is declared again as locked", () => {
+    assert.deepEqual(formatUserPlan(producerOf("orders", "absent"), producerOf("orders", "locked")), [
+      'app: once it is unlocked, it gains Write on topic "orders"',
     ]);
   });
 
