@@ -5,7 +5,7 @@ import { readPlan } from "../observations/printedPlan.ts";
 import { listChanges, takeSnapshot } from "../observations/snapshot.ts";
 import { type Deployment, ignoresWindow } from "../transition.ts";
 import type { Trial } from "../trial.ts";
-import { isDocumentedDifference } from "./documentedDifferences.ts";
+import { isDocumentedDifference, withoutRemovedBrokers } from "./documentedDifferences.ts";
 import type { PropertyCheck } from "./property.ts";
 
 /** Repeats the deployment as a preview. Plain `pulumi` is kept, because it does not recreate missing objects. */
@@ -63,7 +63,9 @@ export const checkConvergence: PropertyCheck = async ({ deployment, after }, tri
     new RegExp(`${key.replace(/ .*\//, " ")}(?![\\w-])`).test(second.output) ||
     /no longer has .* more\./.test(second.output);
   const differences =
-    objects === undefined || isWaiting ? undefined : await compareWithNewStack(level.api, after.snapshot, objects);
+    objects === undefined || isWaiting
+      ? undefined
+      : await compareWithNewStack(level.api, withoutRemovedBrokers(after.snapshot, objects), objects);
   coverage.countComparison(differences !== undefined);
   const unexplained = (differences ?? []).filter(
     (difference) =>

@@ -1,5 +1,7 @@
 /** The ways in which a stack with a past may differ from a new stack with the same file. docs/objects.md lists them. */
+import type { Manifest } from "../../clouds/apiClient.ts";
 import type { Difference } from "../observations/newStack.ts";
+import { keyOf, listNodePods, type Snapshot } from "../observations/snapshot.ts";
 import type { Trial } from "../trial.ts";
 
 interface DocumentedDifference {
@@ -29,3 +31,25 @@ export const isDocumentedDifference = (difference: Difference, trial: Trial): bo
     ({ pattern, appliesTo }) =>
       pattern.test(`${difference.object} at ${difference.at}`) && (appliesTo?.(trial, difference) ?? true),
   );
+
+const listDnsNames = (object: object | undefined): string[] =>
+  (object as { spec?: { dnsNames?: string[] } } | undefined)?.spec?.dnsNames ?? [];
+
+/**
+ * Takes the names of removed brokers out of the Certificates. They shift all later names, so a pattern for the differences
+ * would hide any other difference too.
+ */
+export function withoutRemovedBrokers(snapshot: Snapshot, newObjects: readonly Manifest[]): Snapshot {
+  const pods = new Set(listNodePods(snapshot).map(({ metadata }) => metadata.name));
+  const isRemovedPod = (host = ""): boolean => /^kafka(?:-\w+)?-\d+$/.test(host) && !pods.has(host);
+  return new Map(
+    [...snapshot].map(([key, object]) => {
+      if (object.kind !== "Certificate" || listDnsNames(object).length === 0) return [key, object];
+      const wanted = listDnsNames(newObjects.find((other) => keyOf(other) === key));
+      const dnsNames = listDnsNames(object).filter(
+        (name) => wanted.includes(name) || !isRemovedPod(name.split(".")[0]),
+      );
+      return [key, { ...object, spec: { ...object.spec, dnsNames } }];
+    }),
+  );
+}
