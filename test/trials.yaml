@@ -5,5 +5,9 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
-  - {level: api, seed: 88305222, steps: 25, commit: 38b46c48}
-  - {level: api, seed: 88305223, steps: 25, commit: 38b46c48}
+  - {level: pods, seed: 96280643, steps: 25, commit: 689db80b}
+  - {level: pods, seed: 96280644, steps: 25, commit: 689db80b}
+  - {level: pods, seed: 96280645, steps: 25, commit: 689db80b}
+  - {level: api, seed: 6069466, steps: 25, commit: 57b16284}
+  - {level: api, seed: 6069467, steps: 25, commit: 57b16284}
+  - {level: api, seed: 6069468, steps: 25, failed: true, commit: 57b16284}
