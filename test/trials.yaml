@@ -11,3 +11,5 @@ sequences:
   - {level: api, seed: 6069466, steps: 25, commit: 57b16284}
   - {level: api, seed: 6069467, steps: 25, commit: 57b16284}
   - {level: api, seed: 6069468, steps: 25, failed: true, commit: 57b16284}
+  - {level: api, seed: 13306560, steps: 25, commit: a1adb5b7}
+  - {level: api, seed: 13306561, steps: 25, failed: true, commit: a1adb5b7}
