@@ -115,18 +115,22 @@ export function planPodChangesWithHistory(
     if (!newSet || wanted === 0) return { ...planned, ...scaleUp };
     const all = interruptedAttempts(newSet, previous, next).filter(({ replicas }) => replicas > 0);
     const started = Math.min(wanted, Math.max(0, ...all.map(({ replicas }) => replicas)));
+    const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
+    // An interrupted deployment that took over a manual fix has recorded its own template as the running one.
+    const base = running === oldSet?.digest ? undefined : all.find(({ digest }) => digest === running);
     const change = {
       ...planned,
+      ...(planned.restart &&
+        base?.values && { reasons: findRestartCauses(base.values, flattenAppliedSettings(next), label) }),
       ...(started > existing && { started }),
       ...(size !== undefined && size < Math.min(existing, wanted) && { left: size }),
       ...scaleUp,
     };
-    const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
     const attempts = all.filter(({ digest }) => digest !== running);
     const others = attempts.filter(({ digest }) => digest !== newSet.digest);
     const alternatives = others.map(({ template }) => template);
     if (change.restart) {
-      const original = running === oldSet?.digest ? oldSet?.template : undefined;
+      const original = running === oldSet?.digest ? oldSet?.template : base?.template;
       if (others.length === attempts.length) {
         const found = listTemplates(rolledOut[name]);
         const isFixed =

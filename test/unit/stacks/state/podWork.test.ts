@@ -12,7 +12,7 @@ import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stac
 import { findManualChanges, type LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
 import { listStoppedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
-import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
+import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
 import { poolA } from "../../../support/settings/poolChanges.ts";
 
@@ -228,6 +228,16 @@ describe("the work of the restart Jobs", () => {
       "brokers: kafka-0 to kafka-2 restart, one at a time, unless a manual change has done so, because of",
     );
     assert.equal(firstLine(OLD, OLD, OLD), "brokers: kafka-0 to kafka-2 restart, one at a time, because of");
+  });
+
+  it("compares a change with the manual fix that an interrupted deployment has found, and does not blame the release", () => {
+    const fix = heap("750m");
+    const previous = { ...begun(deployed(OLD), fix), podTemplates: podTemplateDigests(settings(fix)) };
+    assert.deepEqual(plan(previous, NEW, brokers(NEW, [NEW, OLD, OLD])).text.split("\n"), [
+      "brokers: kafka-0 to kafka-2 restart, one at a time, unless a manual change has done so, because of",
+      '  kafka.heap: "750m" → "800m"',
+    ]);
+    assert.equal(plan(previous, OLD).text.split("\n")[1], '  kafka.heap: "750m" → "700m"');
   });
 
   it("continues an interrupted restart until all pods have the template and are Ready", () => {
