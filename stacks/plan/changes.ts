@@ -13,7 +13,7 @@ import {
   formatAppliedValues,
   restoreAppliedSettings,
 } from "../state/appliedSettings.ts";
-import { interruptedDeploymentSettings, withUnmanagedTopics } from "../state/history.ts";
+import { interruptedDeploymentSettings, listOmittedUsers, withUnmanagedTopics } from "../state/history.ts";
 import { formatCertificateRestarts } from "../state/indirectRestarts/certificates.ts";
 import { formatKsqldbMove } from "../state/indirectRestarts/ksqldb.ts";
 import { planPodChangesWithHistory } from "../state/interruptedPods.ts";
@@ -68,7 +68,7 @@ export function planChanges(
     },
     settings: listChangedSettings(applied, settings, stackFile, interruptedDeploymentSettings(previous)),
     topics: formatTopicPlan(before, settings),
-    users: formatUserPlan(before, settings),
+    users: formatUserPlan(before, settings, listOmittedUsers(previous)),
   };
 }
 

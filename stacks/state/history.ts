@@ -1,18 +1,28 @@
 /**
  * Tracks what the cluster may contain in addition to the last applied settings: the changes of interrupted deployments,
- * and topics that stayed in Kafka after they were removed from the settings. This history is used only to describe a
- * change in the plan.
+ * and topics and users that stayed in Kafka after they were removed from the settings. This history is used only to
+ * describe a change in the plan.
  *
  * A run with unchanged settings must store the same history again. Otherwise a preview after a finished deployment
  * would show a change.
  */
 import { isDeepStrictEqual } from "node:util";
 import { shortDigest } from "../../components/shared/digest.ts";
-import { type AppliedSettingsByPath, formatAppliedValues, readAppliedValue } from "./appliedSettings.ts";
+import { formatSettingPath } from "../../components/shared/settings/path.ts";
+import {
+  type AppliedSettingsByPath,
+  formatAppliedValues,
+  readAppliedValue,
+  toAppliedSettings,
+} from "./appliedSettings.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
+import type { OmittedUsers } from "./userPlan.ts";
 
 /** Marks a setting that an edit removes. It cannot be confused with a value, because JSON text is never empty. */
 const REMOVED = "";
+
+const TOPIC_PATH = /^topics\.items[.[]/;
+const USER_PATH = /^users\.items[.[]/;
 
 const valuesDigest = (values: AppliedSettingsByPath): string => shortDigest(formatAppliedValues(values));
 
@@ -45,15 +55,31 @@ export const withUnmanagedTopics = (
   values: AppliedSettingsByPath,
   { record }: PreviousUpdate,
 ): AppliedSettingsByPath => ({
-  ...record?.leftOut,
+  ...Object.fromEntries(Object.entries(record?.leftOut ?? {}).filter(([path]) => TOPIC_PATH.test(path))),
   ...values,
 });
 
-function unmanagedTopics({ applied = {}, record }: PreviousUpdate, next: AppliedSettingsByPath): AppliedSettingsByPath {
-  const removed = Object.entries(applied).filter(([path]) => /^topics\.items[.[]/.test(path) && !(path in next));
-  const all = { ...record?.leftOut, ...Object.fromEntries(removed) };
+/** Returns the users that were removed from the settings but stayed in Kafka, each with its last declared settings. */
+export const listOmittedUsers = ({ record }: PreviousUpdate): OmittedUsers => readUsers(record?.leftOut ?? {});
+
+function readUsers(values: AppliedSettingsByPath): OmittedUsers {
+  // A rule reports unreadable settings, and the user may have overridden it.
+  const entries = Object.entries(values).filter(
+    ([path]) => USER_PATH.test(path) && readAppliedValue(values, path) !== null,
+  );
+  return entries.length === 0 ? {} : toAppliedSettings(Object.fromEntries(entries)).users.items;
+}
+
+/** Returns one entry for each topic and user that stays in Kafka although `next` does not list it. */
+function collectLeftOut({ applied = {}, record }: PreviousUpdate, next: AppliedSettingsByPath): AppliedSettingsByPath {
+  const topics = Object.entries(applied).filter(([path]) => TOPIC_PATH.test(path) && !(path in next));
+  const declared = readUsers(next);
+  const users = Object.entries(readUsers(applied))
+    .filter(([name]) => !Object.hasOwn(declared, name))
+    .map(([name, user]) => [formatSettingPath(["users", "items", name]), JSON.stringify(user)] as const);
+  const all = { ...record?.leftOut, ...Object.fromEntries([...topics, ...users]) };
   const exists = (path: string): boolean =>
-    (readAppliedValue(all, path) as { state?: string } | null)?.state === "present";
+    ["present", "locked"].includes((readAppliedValue(all, path) as { state?: string } | null)?.state ?? "");
   return Object.fromEntries(Object.entries(all).filter(([path]) => exists(path)));
 }
 
@@ -72,7 +98,7 @@ function collectEdits(
 
 /**
  * Adds two fields to a deployment's rollout record: `edits`, the setting changes since the last finished deployment,
- * and `leftOut`, the topics that stay in Kafka although the settings no longer list them.
+ * and `leftOut`, the topics and users that stay in Kafka although the settings no longer list them.
  * @param next the settings that are being deployed
  */
 export function withDeploymentHistory(
@@ -82,7 +108,7 @@ export function withDeploymentHistory(
 ): RolloutRecord {
   const { applied } = previous;
   if (applied === undefined || (record === previous.record && record.settings === valuesDigest(next))) return record;
-  const [edits, leftOut] = [collectEdits(previous, applied, next), unmanagedTopics(previous, next)];
+  const [edits, leftOut] = [collectEdits(previous, applied, next), collectLeftOut(previous, next)];
   const updated: { -readonly [Key in keyof RolloutRecord]: RolloutRecord[Key] } = { ...record, edits, leftOut };
   if (edits.length === 0) delete updated.edits;
   if (Object.keys(leftOut).length === 0) delete updated.leftOut;

@@ -78,7 +78,7 @@ export interface RolloutRecord extends RolloutState {
    * stacks/state/history.ts).
    */
   readonly edits?: readonly AppliedSettingsByPath[];
-  /** The topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
+  /** The topics and users that were removed from the settings but stayed in Kafka, each with its last declared settings. */
   readonly leftOut?: AppliedSettingsByPath;
   readonly usedIdentities?: UsedIdentities;
   /**

@@ -12,6 +12,35 @@ import { appliedUsers } from "./rules/rule.ts";
 /** Settings that an earlier release applied may have no `users`. */
 const anonymousUserOf = ({ users }: Partial<Pick<AppliedSettings, "users">> = {}) => users?.anonymous;
 
+/** The users that an earlier deployment left in Kafka, each with its last declared settings. */
+export type OmittedUsers = Readonly<Record<string, UserSettings>>;
+
+/** A user as Kafka has it before the deployment. */
+interface ExistingUser extends UserSettings {
+  /** Set if Kafka still accepts a generated password that has left Pulumi's state, so that the user gets a new one. */
+  readonly hasForgottenPassword?: boolean;
+}
+
+/** An omitted user keeps its password and tokens with their ACLs, but only declared certificates may have ACLs. */
+function toExistingUser({ certificate: _, certificateSubjects: __, ...user }: UserSettings): ExistingUser {
+  if (describePasswordsAndTokens(user).length === 0) return { ...user, state: "absent" };
+  const isGenerated = user.password !== false && user.passwordFrom === undefined;
+  return isGenerated ? { ...user, password: false, hasForgottenPassword: user.state === "present" } : user;
+}
+
+/** Only the omitted users that `next` declares again are included, because the deployment does not touch the others. */
+const listExistingUsers = (
+  previous: AppliedSettings | undefined,
+  omitted: OmittedUsers,
+  { users }: Settings,
+): ReadonlyMap<string, ExistingUser> =>
+  new Map([
+    ...Object.entries(omitted)
+      .filter(([name]) => Object.hasOwn(users.items, name))
+      .map(([name, user]) => [name, toExistingUser(user)] as const),
+    ...Object.entries(appliedUsers(previous ?? {})),
+  ]);
+
 const LOCK_EFFECT = "it can no longer log in, read or write";
 
 /** Kafka checks no revocation list, so a certificate without ACLs still completes the handshake. */
@@ -81,11 +110,14 @@ function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
 }
 
 /** A locked user's password is already revoked. Everything else counts, because it applies again when the user is unlocked. */
-function describeLosses(before: UserSettings | undefined, after: UserSettings): string[] {
+function describeLosses(before: ExistingUser | undefined, after: UserSettings): string[] {
   if (before === undefined || before.state === "absent") return [];
   const logins = new Set(describeCredentials(after));
   const previousLogins = describeCredentials(before.state === "locked" ? { ...before, password: false } : before);
   const lost = [
+    ...(before.hasForgottenPassword === true
+      ? ["the password that it had before it was removed from the stack file"]
+      : []),
     ...previousLogins.filter((login) => !logins.has(login)),
     ...notCovered(userAcls(before, "allow"), userAcls(after, "allow")),
   ];
@@ -99,10 +131,9 @@ function describeLosses(before: UserSettings | undefined, after: UserSettings): 
 
 /**
  * Describes the access that a user loses.
- * @param before undefined if the previous settings don't list the user. The user may still exist in Kafka, because
- * omitting a user removes nothing.
+ * @param before undefined if no deployment is known to have declared the user. The user may still exist in Kafka.
  */
-function describeRevocations(before: UserSettings | undefined, after: UserSettings): string[] {
+function describeRevocations(before: ExistingUser | undefined, after: UserSettings): string[] {
   const note = describeCertificates(before ?? after).length > 0 ? `; ${CERTIFICATE_LOCK_EFFECT}` : "";
   if (after.state === "absent" && before?.state !== "absent")
     return [`removed${before ? "" : " if it exists"}, with its password, ACLs and quotas${note}`];
@@ -116,12 +147,16 @@ const toRevocation = (user: string, text: string): Revocation => ({ user, line: 
  * Lists each user that is removed or locked, that loses a credential or an ACL, or that gets a deny ACL.
  * @param previous undefined if Kafka may have users, but the settings that created them are unknown
  */
-export function findRevokedAccess(previous: AppliedSettings | undefined, { users }: Settings): Revocation[] {
-  const before = new Map(Object.entries(appliedUsers(previous ?? {})));
+export function findRevokedAccess(
+  previous: AppliedSettings | undefined,
+  next: Settings,
+  omittedEarlier: OmittedUsers = {},
+): Revocation[] {
+  const { users } = next;
+  const before = listExistingUsers(previous, omittedEarlier, next);
   const declared = Object.entries(users.items).flatMap(([name, user]) =>
     describeRevocations(before.get(name), user).map((text) => toRevocation(name, text)),
   );
-  // An omitted user keeps its password, but only declared certificates may have ACLs.
   const omitted = [...before].flatMap(([name, user]) => {
     const lost = Object.hasOwn(users.items, name) ? [] : describeCertificates(user);
     return lost.length === 0
@@ -153,8 +188,8 @@ function describeGains(before: UserSettings | undefined, after: UserSettings): s
 }
 
 /** Lists the users that lose access, then the users that are new, are unlocked or gain permissions or certificates. */
-export function formatUserPlan(previous: AppliedSettings, next: Settings): string[] {
-  const before = new Map(Object.entries(appliedUsers(previous)));
+export function formatUserPlan(previous: AppliedSettings, next: Settings, omittedEarlier: OmittedUsers = {}): string[] {
+  const before = listExistingUsers(previous, omittedEarlier, next);
   const admitted = Object.entries(next.users.items).flatMap(([name, user]) => {
     if (user.state === "absent") return [];
     const gains = describeGains(before.get(name), user);
@@ -168,5 +203,5 @@ export function formatUserPlan(previous: AppliedSettings, next: Settings): strin
   });
   const anonymousGains = next.users.anonymous ? describeGains(anonymousUserOf(previous), next.users.anonymous) : [];
   const anonymous = anonymousGains.map((gain) => `${ANONYMOUS_USER} (clients that do not log in): ${gain}`);
-  return [...findRevokedAccess(previous, next).map(({ line }) => line), ...admitted, ...anonymous];
+  return [...findRevokedAccess(previous, next, omittedEarlier).map(({ line }) => line), ...admitted, ...anonymous];
 }

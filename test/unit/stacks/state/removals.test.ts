@@ -197,8 +197,25 @@ describe("the plan's notice of revoked access", () => {
 
   it("reports a user that was omitted and is then set to absent, but only once", () => {
     const absent = app({ state: "absent" });
-    assert.match(revoked(deployed(app({}), app()), absent), /^app: removed if it exists, with its password/);
+    assert.match(revoked(deployed(app({}), app()), absent), /^app: removed, with its password/);
     assert.equal(revoked(deployed(app({}), app(), absent), absent), "");
+  });
+
+  it("reports the password and the ACLs that an omitted user loses when it is declared again, but only once", () => {
+    const producer = app({ roles: [{ role: "producer", topics: ["orders"] }] });
+    const omitted = deployed(producer, app(), { ...app(), kafka: { ioThreads: 9 } });
+    assert.equal(revoked(omitted, app()), "");
+    assert.match(
+      revoked(omitted, app({})),
+      /^app: loses the password that it had before .*; .*Write on topic "orders"$/,
+    );
+    assert.doesNotMatch(revoked(omitted, producer), /Write/);
+    assert.equal(revoked(finished(omitted, app({})), app({})), "");
+  });
+
+  it("reports no password of an omitted user that was locked or removed, or whose password is in a Secret", () => {
+    for (const user of [{ state: "locked" }, { state: "absent" }, { passwordFrom: "app" }] as const)
+      assert.equal(revoked(deployed(app({}), app(user), app()), app(user.state === "absent" ? {} : user)), "");
   });
 
   it("reports a new deny ACL, and a password that is replaced by a password from a Secret", () => {
