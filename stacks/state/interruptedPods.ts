@@ -78,12 +78,11 @@ interface RolloutAttempt {
 function interruptedAttempts(
   { label, name }: LabelledPodSet,
   previous: PreviousUpdate,
-  next: AppliedSettings,
+  interrupted: readonly AppliedSettingsByPath[],
 ): RolloutAttempt[] {
   const { record, stepsFinished } = previous;
   if (record === undefined || record.number === stepsFinished) return [];
-  const known = interruptedDeploymentSettings(previous).flatMap((storedValues): RolloutAttempt[] => {
-    const values = addSettingsMissingFromState(storedValues, next);
+  const known = interrupted.flatMap((values): RolloutAttempt[] => {
     const set = tryFindPodSet(values, label);
     return set === undefined ? [] : [{ ...set, values }];
   });
@@ -106,22 +105,21 @@ export function planPodChangesWithHistory(
   rolledOut: RolledOutTemplates = {},
 ): PodSetChange[] {
   const before = toAppliedSettings(addSettingsMissingFromState(applied, next));
-  return planPodChanges(applied, next, previous.podTemplates).map((planned): PodSetChange => {
+  const interrupted = interruptedDeploymentSettings(previous).map((values) =>
+    addSettingsMissingFromState(values, next),
+  );
+  return planPodChanges(applied, next, previous.podTemplates, interrupted).map((planned): PodSetChange => {
     const { label, name } = planned;
     const [existing, wanted] = planned.replicas;
     const [oldSet, newSet] = [findPodSet(before, label), findPodSet(next, label)];
     const size = rolledOut[name]?.manualSize;
     const scaleUp = size !== undefined && size > existing && { scaledUpTo: size };
     if (!newSet || wanted === 0) return { ...planned, ...scaleUp };
-    const all = interruptedAttempts(newSet, previous, next).filter(({ replicas }) => replicas > 0);
+    const all = interruptedAttempts(newSet, previous, interrupted).filter(({ replicas }) => replicas > 0);
     const started = Math.min(wanted, Math.max(0, ...all.map(({ replicas }) => replicas)));
     const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
-    // An interrupted deployment that took over a manual fix has recorded its own template as the running one.
-    const base = running === oldSet?.digest ? undefined : all.find(({ digest }) => digest === running);
     const change = {
       ...planned,
-      ...(planned.restart &&
-        base?.values && { reasons: findRestartCauses(base.values, flattenAppliedSettings(next), label) }),
       ...(started > existing && { started }),
       ...(size !== undefined && size < Math.min(existing, wanted) && { left: size }),
       ...scaleUp,
@@ -130,7 +128,7 @@ export function planPodChangesWithHistory(
     const others = attempts.filter(({ digest }) => digest !== newSet.digest);
     const alternatives = others.map(({ template }) => template);
     if (change.restart) {
-      const original = running === oldSet?.digest ? oldSet?.template : base?.template;
+      const original = [oldSet, ...all].find((set) => set?.digest === running)?.template;
       if (others.length === attempts.length) {
         const found = listTemplates(rolledOut[name]);
         const isFixed =

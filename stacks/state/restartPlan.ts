@@ -3,7 +3,7 @@
  * sets are untouched.
  */
 
-import { describePodSets, type PodSet } from "../../components/podTemplates.ts";
+import { describePodSets } from "../../components/podTemplates.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import { hasPools } from "../../kafka/brokers/ids.ts";
@@ -19,7 +19,7 @@ import {
 } from "./appliedSettings.ts";
 import { type LabelledPodSet, labelPodSets } from "./pools/podSetLabels.ts";
 import type { PodTemplateDigests } from "./read.ts";
-import { findRestartCauses } from "./restartCauses.ts";
+import { findRestartCauses, podTemplateDigest } from "./restartCauses.ts";
 
 export interface PodSetChange {
   readonly role: string;
@@ -74,11 +74,14 @@ export const formatPodSetLines = (settings: AppliedSettings): string[] =>
  * @param applied the settings of the previous deployment
  * @param templates the template digests of the previous deployment. By default they are computed from `applied` with
  * this release.
+ * @param interrupted the settings of the deployments that were interrupted since. If such a deployment has taken over a
+ * manual fix, it has recorded its own template in `templates`.
  */
 export function planPodChanges(
   applied: AppliedSettingsByPath,
   next: AppliedSettings,
   templates?: PodTemplateDigests,
+  interrupted: readonly AppliedSettingsByPath[] = [],
 ): PodSetChange[] {
   const previous = addSettingsMissingFromState(applied, next);
   const previousSettings = toAppliedSettings(previous);
@@ -91,12 +94,7 @@ export function planPodChanges(
     if (!oldSet || !newSet || replicas.includes(0)) return { ...set, restart: false, reasons: [], live: [] };
     const running = templates?.[name] ?? oldSet.digest;
     const restart = running !== newSet.digest;
-    const reasons = restart
-      ? [
-          ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, flattenAppliedSettings(next), label)),
-          ...releaseCauses(running, oldSet),
-        ]
-      : [];
+    const reasons = restart ? explainRestart(running, newSet, [previous, ...interrupted], next) : [];
     const logLevels = role === "zookeeper" ? [] : changedLogLevels(previous, flattenAppliedSettings(next));
     return {
       ...set,
@@ -131,12 +129,25 @@ function poolFacts(
 }
 
 /**
- * Returns a restart reason if this release builds a different pod template from the old settings than the one that is
- * running. The reason includes both digests, so that its text differs for every upgrade. Otherwise the preview would
- * hide it as an unchanged output.
+ * Returns the reasons why pods that run the template with the digest `running` restart.
+ * @param history the settings of the previous deployment, followed by those of interrupted deployments
  */
-const releaseCauses = (running: string, { digest }: PodSet): string[] =>
-  running === digest ? [] : [`this release of kafka-platform changes the pod template (${running} → ${digest})`];
+function explainRestart(
+  running: string,
+  { label, digest: wanted }: LabelledPodSet,
+  history: readonly [AppliedSettingsByPath, ...AppliedSettingsByPath[]],
+  next: AppliedSettings,
+): string[] {
+  const before = history.find((values) => podTemplateDigest(values, label) === running) ?? history[0];
+  const rebuilt = podTemplateDigest(before, label);
+  return [
+    ...(rebuilt === wanted ? [] : findRestartCauses(before, flattenAppliedSettings(next), label)),
+    // The digests make the text differ for every upgrade. Otherwise the preview would hide it as an unchanged output.
+    ...(rebuilt === running
+      ? []
+      : [`this release of kafka-platform changes the pod template (${running} → ${rebuilt})`]),
+  ];
+}
 
 function formatLiveValue(key: string, properties: ReadonlyMap<string, string>): string {
   const value = properties.get(key);
