@@ -6,6 +6,7 @@
 import { formatOverride, formatProblemBlock } from "../../components/shared/settings/problem.ts";
 import { omitSimilarProblems } from "../../components/shared/settings/similarProblems.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
+import { SHARED_PART_TITLES } from "../../stacks/plan/text.ts";
 import type { Connection } from "../cluster/connections.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
 import type { OperationResult } from "../engine/results.ts";
@@ -36,8 +37,7 @@ export interface PlanPart {
 
 /** The titles of the parts that a formatter treats specially. */
 export const PART_TITLES = {
-  pods: "Pods",
-  pending: "Not deployed yet",
+  ...SHARED_PART_TITLES,
   settings: "Other settings",
   /** This part is never truncated either, although it loses no data. */
   deleted: "Objects that are deleted",

@@ -12,7 +12,7 @@ import type { PreviousUpdate, RolloutRecord, StoredPlatform } from "../state/rea
 import { digestChange, digestPlanBasis, planChanges } from "./changes.ts";
 import { assertKeepsToPlan } from "./confirmed.ts";
 import { hasPlanReader, type PlanRequest, writePlanReport } from "./handover.ts";
-import { formatPlanWarnings, formatRestarts } from "./text.ts";
+import { formatPlanWarnings, formatRestarts, SHARED_PART_TITLES } from "./text.ts";
 import type { PlatformPlan, Removals } from "./types.ts";
 
 interface PlanSources {
@@ -73,7 +73,10 @@ export async function publishPlan(
   for (const warning of new Set(formatPlanWarnings(plan))) await pulumi.log.warn(warning, parent);
   if (hasPlanReader()) return;
   // The outputs are not enough, because with `--refresh`, a race in Pulumi's display can hide all of them.
-  const sections = { "Pods:": formatRestarts(plan.restarts), "Not deployed yet:": plan.held?.lines ?? [] };
+  const sections = {
+    [SHARED_PART_TITLES.pods]: formatRestarts(plan.restarts),
+    [SHARED_PART_TITLES.pending]: plan.held?.lines ?? [],
+  };
   for (const [heading, lines] of Object.entries(sections))
-    if (lines.length > 0) await pulumi.log.info([heading, ...lines].join("\n  "), parent);
+    if (lines.length > 0) await pulumi.log.info([`${heading}:`, ...lines].join("\n  "), parent);
 }

@@ -6,6 +6,9 @@ import { formatRestartPlan } from "../state/restartPlan.ts";
 import { formatRollbackPlan } from "../state/rollback/obstacles.ts";
 import type { ChangedSetting, PlatformPlan, Restarts } from "./types.ts";
 
+/** The titles of the parts that both Pulumi's log and the command line print. */
+export const SHARED_PART_TITLES = { pods: "Pods", pending: "Not deployed yet" } as const;
+
 /** The things that a deployment takes away, one per line. These lists are never shortened. */
 export interface RemovalLines {
   /** Topics that are deleted or recreated, and lower retention. */

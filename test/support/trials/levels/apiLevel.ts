@@ -2,8 +2,8 @@
  * The level without containers. It has a real engine and control plane, but no Kafka. The users and approvals that a
  * successful reconcile Job has received stand in for Kafka's state.
  */
-import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { shortDigest } from "../../../../components/shared/digest.ts";
 import { ApiClient, ignoreStatus } from "../../clouds/apiClient.ts";
 import { ImitatedCloud } from "../../clouds/imitatedCloud.ts";
 import { type PodJson, podPath } from "../../clouds/infrastructure.ts";
@@ -42,8 +42,7 @@ export async function startApiLevel(): Promise<Level> {
   async function readPasswords(namespace: string | undefined): Promise<void> {
     const path = `/api/v1/namespaces/${namespace}/secrets/${PASSWORDS_SECRET}`;
     const secret = await api.get<LiveObject>(path).catch(ignoreStatus(404));
-    for (const [login, password] of Object.entries(secret?.data ?? {}))
-      passwords.set(login, createHash("sha256").update(password).digest("hex").slice(0, 6));
+    for (const [login, password] of Object.entries(secret?.data ?? {})) passwords.set(login, shortDigest(password));
   }
 
   async function reconcile({ metadata, spec }: PodJson): Promise<void> {

@@ -1,5 +1,4 @@
 /** Observes Kafka during a trial with an ordinary client library: its records, retentions, replicas, logins and ACLs. */
-import { createHash } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   AclOperations,
@@ -9,6 +8,7 @@ import {
   ResourcePatternTypes,
   ResourceTypes,
 } from "@platformatic/kafka";
+import { shortDigest } from "../../../../components/shared/digest.ts";
 import { type KafkaTestClient, readTopic } from "../../clients/topicReader.ts";
 import type { ApiClient } from "../../clouds/apiClient.ts";
 import { manifestPath } from "../../clouds/apiClient.ts";
@@ -104,8 +104,7 @@ export class KafkaObserver {
   #collectLogins(snapshot: Snapshot): void {
     for (const secret of listKind(snapshot, "Secret").filter(({ data }) => data?.["sasl.jaas.config"] !== undefined)) {
       const [username, password] = [decode(secret, "username"), decode(secret, "password")];
-      const digest = createHash("sha256").update(password).digest("hex").slice(0, 6);
-      this.#logins.set(`login ${username} with password #${digest}`, { username, password });
+      this.#logins.set(`login ${username} with password #${shortDigest(password)}`, { username, password });
       if (userOf(username) === "kafka-admin") this.#adminSecret = secret;
     }
   }
