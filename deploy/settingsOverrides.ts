@@ -8,8 +8,8 @@ import { readStackFileSettings } from "../stacks/settings/files/stackFile.ts";
 import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "../stacks/settings/layers.ts";
 import { mergeLayersKeepingNulls } from "../stacks/settings/merge.ts";
 import { loadStackSettings } from "./stackSettings.ts";
+import type { SettingChange } from "./steps/procedure.ts";
 import { withEditedCopy } from "./steps/stackFileCopy.ts";
-import type { SettingChange } from "./steps/steps.ts";
 
 /**
  * Runs `work` with the path of a stack file that contains the overrides.

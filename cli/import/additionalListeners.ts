@@ -1,7 +1,7 @@
 /** Gives the source's further listeners names and ports that a stack accepts. */
 
+import { listenersSettings } from "../../components/brokers/listenerSettings.ts";
 import { RESERVED_PORTS } from "../../components/brokers/rules/listeners.ts";
-import { listenersSettings } from "../../components/brokers/settings.ts";
 import { externalAccessSettings } from "../../components/externalAccess/settings.ts";
 import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { ADDITIONAL_LISTENER_NAME_PATTERN, RESERVED_LISTENER_NAMES } from "../../kafka/additionalListeners.ts";

@@ -4,9 +4,10 @@
  */
 
 import { METRICS_PORT_NAME } from "../../kafka/metrics.ts";
-import { activeNetworkFlows, componentNetworkFlows, type PortsSettingsView } from "../networkPolicies/flows.ts";
+import { activeNetworkFlows, componentNetworkFlows } from "../networkPolicies/activeFlows.ts";
 import type { ComponentPods } from "../shared/componentContext.ts";
 import { appSelector, platformPodSelector } from "../shared/labels.ts";
+import type { PortsSettingsView } from "../shared/ports.ts";
 
 export interface ScrapeTarget {
   /** The value of the `app` label on the target's pods. */

@@ -16,14 +16,9 @@ import {
   POLICY_PROBE_LABEL,
   platformPodSelector,
 } from "../shared/labels.ts";
-import {
-  accessPolicyName,
-  activeNetworkFlows,
-  componentNetworkFlows,
-  PLATFORM_ACCESS_POLICY,
-  type PortsSettingsView,
-  platformAppLabels,
-} from "./flows.ts";
+import type { PortsSettingsView } from "../shared/ports.ts";
+import { accessPolicyName, activeNetworkFlows, componentNetworkFlows, platformAppLabels } from "./activeFlows.ts";
+import { PLATFORM_ACCESS_POLICY } from "./flows.ts";
 
 interface Selector {
   /** If unset, the selector matches everything. */

@@ -4,7 +4,7 @@
  */
 import { once } from "node:events";
 import type { V1Pod } from "@kubernetes/client-node";
-import { listeningPorts } from "../../components/networkPolicies/flows.ts";
+import { listeningPorts } from "../../components/networkPolicies/activeFlows.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { createOwnerLookup } from "../affected/owners.ts";

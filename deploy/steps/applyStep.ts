@@ -6,9 +6,9 @@ import { requireStackFile } from "../engine/engine.ts";
 import { NotApprovedError, RefusedByRuleError, StackLockedError } from "../engine/errors.ts";
 import { loadStackSettings, readProjectName } from "../stackSettings.ts";
 import { differsOnlyByChanges, editStackFile } from "./edit.ts";
+import type { ProcedureStep } from "./procedure.ts";
 import { withEditedCopy } from "./stackFileCopy.ts";
 import { formatSettingChanges } from "./statuses.ts";
-import type { ProcedureStep } from "./steps.ts";
 
 /**
  * Validates the stack file with the step, and applies the step.

@@ -5,7 +5,7 @@
 import { type Document, isMap, isScalar, type Node, type Pair, stringify, type YAMLMap } from "yaml";
 import { isJsonObject } from "../../components/shared/settings/path.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
-import type { SettingChange } from "./steps.ts";
+import type { SettingChange } from "./procedure.ts";
 
 /** A range of the text and its replacement. */
 interface TextEdit {

@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { readProjectName } from "../stackSettings.ts";
 import { editStackFile } from "./edit.ts";
-import type { SettingChange } from "./steps.ts";
+import type { SettingChange } from "./procedure.ts";
 
 /** Runs `work` with the path of a temporary copy of the stack file that contains the changes. */
 export async function withEditedCopy<T>(

@@ -10,7 +10,7 @@ import { unfinishedNodeSettings } from "../../stacks/state/interrupted.ts";
 import { type PreviousUpdate, parseAppliedOutput } from "../../stacks/state/read.ts";
 import { requireStackFile } from "../engine/engine.ts";
 import { loadRunningStackSettings } from "../stackSettings.ts";
-import type { ProcedureStep, SettingChange } from "./steps.ts";
+import type { ProcedureStep, SettingChange } from "./procedure.ts";
 import { listProcedureStatuses, type ProcedureStatus } from "./unapplied.ts";
 
 export interface NextStepSelection {

@@ -2,7 +2,8 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
-import { listMultiStepProcedures, type MultiStepProcedure, type ProcedureStep } from "./steps.ts";
+import type { MultiStepProcedure, ProcedureStep } from "./procedure.ts";
+import { listMultiStepProcedures } from "./steps.ts";
 
 /** A stack's progress in a change that takes several deployments. */
 export interface ProcedureStatus extends MultiStepProcedure {

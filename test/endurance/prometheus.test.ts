@@ -5,7 +5,8 @@
 import assert from "node:assert/strict";
 import { Producer } from "@platformatic/kafka";
 import { prometheusRuleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
-import { DASHBOARD_PANELS, type DashboardPanelSpec } from "../../components/monitoring/dashboards/panels.ts";
+import type { DashboardPanelSpec } from "../../components/monitoring/dashboards/panelSpec.ts";
+import { DASHBOARD_PANELS } from "../../components/monitoring/dashboards/panels.ts";
 import { startLoad } from "../support/clients/load.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";

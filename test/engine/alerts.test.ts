@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { prometheusRuleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
 import { DASHBOARD_LAYOUTS, type DashboardLayout } from "../../components/monitoring/dashboards/dashboards.ts";
-import { DASHBOARD_PANELS, type DashboardPanelSpec } from "../../components/monitoring/dashboards/panels.ts";
+import type { DashboardPanelSpec } from "../../components/monitoring/dashboards/panelSpec.ts";
+import { DASHBOARD_PANELS } from "../../components/monitoring/dashboards/panels.ts";
 import { neverProven } from "../cases/backup.ts";
 import {
   FAULT_SERIES_BY_ALERT,

@@ -2,7 +2,8 @@
 
 import { renderStackManifests } from "../../cli/render/objects.ts";
 import { enabledComponentPods } from "../../components/enabled.ts";
-import { accessPolicyName, NETWORK_FLOWS, PLATFORM_ACCESS_POLICY } from "../../components/networkPolicies/flows.ts";
+import { accessPolicyName } from "../../components/networkPolicies/activeFlows.ts";
+import { NETWORK_FLOWS, PLATFORM_ACCESS_POLICY } from "../../components/networkPolicies/flows.ts";
 import { DEFAULT_DENY_POLICY, type NetworkPolicy } from "../../components/networkPolicies/policies.ts";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../test/support/settings/allComponents.ts";

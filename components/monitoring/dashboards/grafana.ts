@@ -4,7 +4,8 @@ import type { AlertSettingsView } from "../alerts/alert.ts";
 import { loadGrafanaBuilders } from "./builders.ts";
 import type { DashboardLayout } from "./dashboards.ts";
 import { buildGrafanaPanel, GRAFANA_DATASOURCE } from "./grafanaPanel.ts";
-import { DASHBOARD_PANELS, type DashboardPanelSpec } from "./panels.ts";
+import type { DashboardPanelSpec } from "./panelSpec.ts";
+import { DASHBOARD_PANELS } from "./panels.ts";
 
 /** The tag through which the dashboards link to each other. */
 const DASHBOARD_TAG = "kafka";

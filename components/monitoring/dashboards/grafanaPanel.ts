@@ -6,7 +6,7 @@ import type { AlertSettingsView, MonitoringAlert } from "../alerts/alert.ts";
 import { ALL_ALERTS } from "../alerts/catalogue.ts";
 import { resolveAlertThreshold } from "../alerts/ruleGroups.ts";
 import { loadGrafanaBuilders } from "./builders.ts";
-import type { DashboardPanelSpec } from "./panels.ts";
+import type { DashboardPanelSpec } from "./panelSpec.ts";
 
 export const GRAFANA_DATASOURCE = { type: "prometheus", uid: "${datasource}" };
 const COLOURS: Readonly<Record<AlertSeverity, string>> = { critical: "red", warning: "orange", info: "blue" };

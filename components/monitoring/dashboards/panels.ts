@@ -1,45 +1,13 @@
 /** Defines each dashboard panel once, because most panels appear on several dashboards. */
 
 import { commandLine } from "../../../kafka/values/commandLine.ts";
-import { CONNECT_WORKERS_MATCHER, isMirrorMakerEnabled, runsConnectors } from "../../connect/alerts.ts";
-import type { AlertSettingsView } from "../alerts/alert.ts";
-import type { AlertName } from "../alerts/catalogue.ts";
-import { runsZooKeeper } from "../alerts/infrastructure.ts";
-
-export interface DashboardPanelSpec {
-  readonly title: string;
-  /** The description that explains the panel to a viewer. */
-  readonly about: string;
-  /** The unit, as Grafana names it. */
-  readonly unit: string;
-  /** Maps each query to its legend, in which `{{pod}}` stands for the value of that label. */
-  readonly queries: Readonly<Record<string, string>>;
-  /** The upper end of the scale, if it is fixed. */
-  readonly max?: number;
-  /** The number of decimal places. By default, Grafana decides. */
-  readonly decimals?: number;
-  /** The type of visualization. The default is a time series. */
-  readonly as?: "number" | "bars";
-  /** The alerts on the same value, whose thresholds are marked in the panel. */
-  readonly alerts?: readonly AlertName[];
-  /** Whether the panel applies to a stack. By default, it applies to every stack. */
-  readonly when?: (stack: AlertSettingsView) => boolean;
-}
-
-const series = (metric: string, ...matchers: readonly string[]): string =>
-  `${metric}{${['namespace="$namespace"', ...matchers].join(",")}}`;
-const rate = (metric: string, ...matchers: readonly string[]): string =>
-  `rate(${series(metric, ...matchers)}[$__rate_interval])`;
-const aggregateBy = (label: string, query: string, aggregation = "sum"): string =>
-  `${aggregation} by (${label}) (${query})`;
+import { COMPONENT_PANELS } from "./componentPanels.ts";
+import { aggregateBy, type DashboardPanelSpec, perPod, rate, series } from "./panelSpec.ts";
 
 const KAFKA_NODE_JOBS = 'job=~"kafka|kafka-controller"';
 /** Matches the volume claims of the Kafka and ZooKeeper nodes, such as `data-kafka-0`. */
 const VOLUME_CLAIM_MATCHER = 'persistentvolumeclaim=~"(data|logs)-.+-[0-9]+"';
 const topicMetric = (name: string): string => `kafka_server_brokertopicmetrics_${name}persec_total`;
-const perPod = (metric: string, ...matchers: readonly string[]) => ({
-  [aggregateBy("pod", series(metric, ...matchers), "max")]: "{{pod}}",
-});
 const teamMetric = (name: string) => ({ [aggregateBy("team", series(`kafka_team_${name}`), "max")]: "{{team}}" });
 const p99RequestTime = (request: string, legend: string) => ({
   [aggregateBy(
@@ -345,81 +313,5 @@ export const DASHBOARD_PANELS = {
     queries: { [`100 * ${aggregateBy("pod", rate("jvm_gc_collection_seconds_sum", KAFKA_NODE_JOBS))}`]: "{{pod}}" },
     alerts: ["KafkaGcTimeHigh"],
   },
-  connectorTasks: {
-    title: "Tasks that run",
-    about: "Running tasks of each connector. A worker that restarts hands its tasks to the others.",
-    unit: "short",
-    queries: {
-      [aggregateBy(
-        "connector",
-        series("kafka_connect_connect_worker_metrics_connector_running_task_count", CONNECT_WORKERS_MATCHER),
-      )]: "{{connector}}",
-    },
-    when: runsConnectors,
-  },
-  connectorsFailed: {
-    title: "Tasks that failed",
-    about: "Failed tasks of each connector. They stay failed until someone restarts them.",
-    unit: "short",
-    queries: {
-      [aggregateBy(
-        "connector",
-        series("kafka_connect_connect_worker_metrics_connector_failed_task_count", CONNECT_WORKERS_MATCHER),
-      )]: "{{connector}}",
-    },
-    when: runsConnectors,
-    alerts: ["KafkaConnectorFailed"],
-  },
-  recordErrors: {
-    title: "Records with errors",
-    about: "Records that a connector could not read, transform or write since its tasks started.",
-    unit: "short",
-    queries: {
-      [aggregateBy(
-        "connector",
-        series("kafka_connect_task_error_metrics_total_record_errors", CONNECT_WORKERS_MATCHER),
-      )]: "{{connector}}",
-    },
-    when: runsConnectors,
-  },
-  copyLag: {
-    title: "Replication latency",
-    about: "Time from when a record is written until it arrives in the other cluster.",
-    unit: "s",
-    queries: {
-      [`${aggregateBy("target, topic", series("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"), "max")} / 1000`]:
-        "{{target}} {{topic}}",
-    },
-    when: isMirrorMakerEnabled,
-    alerts: ["KafkaMirrorMakerLagHigh"],
-  },
-  copyRate: {
-    title: "Records replicated",
-    about: "Records per second that arrive at the other cluster.",
-    unit: "recps",
-    queries: {
-      [aggregateBy("target, topic", series("kafka_connect_mirror_mirrorsourceconnector_record_rate"))]:
-        "{{target}} {{topic}}",
-    },
-    when: isMirrorMakerEnabled,
-  },
-  zookeeperLatency: {
-    title: "ZooKeeper: request latency",
-    about: "Mean time that a server takes for a request.",
-    unit: "ms",
-    queries: {
-      [aggregateBy("pod", `${rate("zookeeper_updatelatency_sum")} / ${rate("zookeeper_updatelatency_count")}`, "max")]:
-        "{{pod}}",
-    },
-    when: runsZooKeeper,
-    alerts: ["ZookeeperLatencyHigh"],
-  },
-  zookeeperConnections: {
-    title: "ZooKeeper: connections",
-    about: "Connections of each server.",
-    unit: "short",
-    queries: perPod("zookeeper_num_alive_connections"),
-    when: runsZooKeeper,
-    alerts: ["ZookeeperConnectionsHigh"],
-  },
+  ...COMPONENT_PANELS,
 } as const satisfies Readonly<Record<string, DashboardPanelSpec>>;

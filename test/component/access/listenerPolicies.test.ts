@@ -1,6 +1,6 @@
 /** Checks which clients can reach the port of each additional listener under the policies of a rendered stack. */
 import assert from "node:assert/strict";
-import { listeningPorts } from "../../../components/networkPolicies/flows.ts";
+import { listeningPorts } from "../../../components/networkPolicies/activeFlows.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { actualReachability, flowSettings, flowWorld } from "../../support/security/flowMatrix.ts";
 import { isConnectionAllowed } from "../../support/security/networkPolicy.ts";

@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { enabledComponentPods } from "../../../components/enabled.ts";
-import { activeNetworkFlows, componentNetworkFlows } from "../../../components/networkPolicies/flows.ts";
+import { activeNetworkFlows, componentNetworkFlows } from "../../../components/networkPolicies/activeFlows.ts";
 import { sharesNamespaceWithClients } from "../../../components/networkPolicies/policies.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { POLICY_PROBE_LABEL } from "../../../components/shared/labels.ts";

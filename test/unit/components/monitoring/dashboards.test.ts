@@ -9,7 +9,8 @@ import {
   type DashboardKey,
 } from "../../../../components/monitoring/dashboards/dashboards.ts";
 import { buildGrafanaDashboard } from "../../../../components/monitoring/dashboards/grafana.ts";
-import { DASHBOARD_PANELS, type DashboardPanelSpec } from "../../../../components/monitoring/dashboards/panels.ts";
+import type { DashboardPanelSpec } from "../../../../components/monitoring/dashboards/panelSpec.ts";
+import { DASHBOARD_PANELS } from "../../../../components/monitoring/dashboards/panels.ts";
 import { alertStack } from "../../../support/monitoring/alertStack.ts";
 import { exposedMetricMatcher } from "../../../support/monitoring/exposedMetrics.ts";
 

@@ -1,7 +1,7 @@
 /** Tests that writing a step into a stack file changes the step's settings and nothing else. */
 import { strict as assert } from "node:assert";
 import { differsOnlyByChanges, editStackFile } from "../../../../deploy/steps/edit.ts";
-import type { SettingChange } from "../../../../deploy/steps/steps.ts";
+import type { SettingChange } from "../../../../deploy/steps/procedure.ts";
 
 const edit = (text: string, ...changes: SettingChange[]): string => {
   const edited = editStackFile(text, "kafka-platform", changes);

@@ -6,13 +6,14 @@ import { join } from "node:path";
 import { parse, stringify } from "yaml";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { editStackFile } from "../../../../deploy/steps/edit.ts";
+import type { ProcedureStep } from "../../../../deploy/steps/procedure.ts";
 import {
   describeThisStep,
   describeWaitingStep,
   readProcedureStatuses,
   selectNextStep,
 } from "../../../../deploy/steps/statuses.ts";
-import { listMultiStepProcedures, type ProcedureStep } from "../../../../deploy/steps/steps.ts";
+import { listMultiStepProcedures } from "../../../../deploy/steps/steps.ts";
 import { formatAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
 import { unfinishedNodeSettings } from "../../../../stacks/state/interrupted.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
