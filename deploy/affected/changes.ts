@@ -8,7 +8,7 @@ import { formatBytes, formatDuration } from "../../kafka/values/units.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
 import { appliedUsers } from "../../stacks/state/rules/rule.ts";
-import { findRevokedAccess } from "../../stacks/state/userPlan.ts";
+import { findRevokedAccess } from "../../stacks/state/users/userPlan.ts";
 import { findAdditionalListenerEffect, type ListenerEffect } from "./additionalListeners.ts";
 import { findListenerOptionEffects } from "./listenerOptions.ts";
 import type { AffectedChange } from "./result.ts";

@@ -10,10 +10,9 @@ import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import {
   type AppliedSettings,
   type AppliedSettingsByPath,
-  restoreAppliedSettings,
   toAppliedSettings,
 } from "../../stacks/state/appliedSettings.ts";
-import { interruptedDeploymentSettings, withUnmanagedTopics } from "../../stacks/state/history.ts";
+import { interruptedDeploymentSettings, restoreWithLeftOut } from "../../stacks/state/history.ts";
 import { appliedUsers } from "../../stacks/state/rules/rule.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import type { AccessChange, RiskyChange, TopicChange } from "./changes.ts";
@@ -125,7 +124,7 @@ export function restorePlannedSettings(
 ): Record<"running" | "planned", AppliedSettings> & { earlier: AppliedSettings[] } {
   const planned = toAppliedSettings(settings.next);
   const earlier = settingsHistory(settings)
-    .map((values) => restoreAppliedSettings(withUnmanagedTopics(values, settings.previous), planned))
+    .map((values) => restoreWithLeftOut(values, settings.previous, planned))
     .filter((restored): restored is AppliedSettings => !(restored instanceof Error));
   return { earlier, running: earlier[0] ?? planned, planned };
 }

@@ -5,8 +5,7 @@
 import type { Settings } from "../../components/settings.ts";
 import { activeLimitKeys, subjectOfLoss, UNDECLARED_TOPICS } from "../../components/topics/losses.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { restoreAppliedSettings } from "../state/appliedSettings.ts";
-import { withUnmanagedTopics } from "../state/history.ts";
+import { restoreWithLeftOut } from "../state/history.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 
 const inheritedLimitKeys = ({ state, config }: TopicSpec): string[] =>
@@ -16,7 +15,7 @@ const inheritedLimitKeys = ({ state, config }: TopicSpec): string[] =>
 export function findInheritedLosses(previous: PreviousUpdate, next: Settings, lines: readonly string[]): string[] {
   const defaultLines = lines.filter((line) => line.startsWith(`${UNDECLARED_TOPICS}: `));
   if (previous.applied === undefined || defaultLines.length === 0) return [];
-  const applied = restoreAppliedSettings(withUnmanagedTopics(previous.applied, previous), next);
+  const applied = restoreWithLeftOut(previous.applied, previous, next);
   const earlierTopics = applied instanceof Error ? next.topics.items : applied.topics.items;
   const inheritedBefore = new Map(earlierTopics.map((topic) => [topic.name, inheritedLimitKeys(topic)]));
   return next.topics.items.flatMap((topic) => {

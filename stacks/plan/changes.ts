@@ -11,9 +11,8 @@ import {
   displaySettingValue,
   flattenAppliedSettings,
   formatAppliedValues,
-  restoreAppliedSettings,
 } from "../state/appliedSettings.ts";
-import { interruptedDeploymentSettings, listOmittedUsers, withUnmanagedTopics } from "../state/history.ts";
+import { interruptedDeploymentSettings, restoreWithLeftOut } from "../state/history.ts";
 import { formatCertificateRestarts } from "../state/indirectRestarts/certificates.ts";
 import { formatKsqldbMove } from "../state/indirectRestarts/ksqldb.ts";
 import { planPodChangesWithHistory } from "../state/interruptedPods.ts";
@@ -23,7 +22,7 @@ import type { LiveObjects } from "../state/manualEdits/objects.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 import { planRollback } from "../state/rollback/obstacles.ts";
 import { formatTopicPlan } from "../state/topicPlan.ts";
-import { formatUserPlan } from "../state/userPlan.ts";
+import { formatUserPlan } from "../state/users/userPlan.ts";
 import type { ChangedSetting, PlatformPlan } from "./types.ts";
 
 export type PlannedChanges = Pick<PlatformPlan, "restarts" | "settings" | "topics" | "users">;
@@ -55,7 +54,7 @@ export function planChanges(
   { stackFile = {}, rolledOut = {}, live = [], removed = {} }: ChangeContext = {},
 ): PlannedChanges {
   const { applied } = previous;
-  const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
+  const before = applied && restoreWithLeftOut(applied, previous, settings);
   if (applied === undefined || before === undefined || before instanceof Error) return NO_CHANGES;
   const nodeSets = withOrphans(planPodChangesWithHistory(previous, applied, settings, rolledOut), live);
   const rollback = planRollback(previous, settings, nodeSets);
@@ -68,7 +67,7 @@ export function planChanges(
     },
     settings: listChangedSettings(applied, settings, stackFile, interruptedDeploymentSettings(previous)),
     topics: formatTopicPlan(before, settings),
-    users: formatUserPlan(before, settings, listOmittedUsers(previous)),
+    users: formatUserPlan(before, settings),
   };
 }
 

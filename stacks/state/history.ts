@@ -8,21 +8,20 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { shortDigest } from "../../components/shared/digest.ts";
-import { formatSettingPath } from "../../components/shared/settings/path.ts";
 import {
+  type AppliedSettings,
   type AppliedSettingsByPath,
   formatAppliedValues,
   readAppliedValue,
-  toAppliedSettings,
+  restoreAppliedSettings,
 } from "./appliedSettings.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
-import type { OmittedUsers } from "./userPlan.ts";
+import { findOmittedUsers, withOmittedUsers } from "./users/omittedUsers.ts";
 
 /** Marks a setting that an edit removes. It cannot be confused with a value, because JSON text is never empty. */
 const REMOVED = "";
 
 const TOPIC_PATH = /^topics\.items[.[]/;
-const USER_PATH = /^users\.items[.[]/;
 
 const valuesDigest = (values: AppliedSettingsByPath): string => shortDigest(formatAppliedValues(values));
 
@@ -50,33 +49,28 @@ export function interruptedDeploymentSettings(previous: PreviousUpdate): Applied
   );
 }
 
-/** Adds the topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
-export const withUnmanagedTopics = (
+/**
+ * Like {@link restoreAppliedSettings}, but adds the topics and users that were removed from the settings and stayed in
+ * Kafka, each with its last declared settings.
+ */
+export function restoreWithLeftOut(
   values: AppliedSettingsByPath,
-  { record }: PreviousUpdate,
-): AppliedSettingsByPath => ({
-  ...Object.fromEntries(Object.entries(record?.leftOut ?? {}).filter(([path]) => TOPIC_PATH.test(path))),
-  ...values,
-});
-
-/** Returns the users that were removed from the settings but stayed in Kafka, each with its last declared settings. */
-export const listOmittedUsers = ({ record }: PreviousUpdate): OmittedUsers => readUsers(record?.leftOut ?? {});
-
-function readUsers(values: AppliedSettingsByPath): OmittedUsers {
-  // A rule reports unreadable settings, and the user may have overridden it.
-  const entries = Object.entries(values).filter(
-    ([path]) => USER_PATH.test(path) && readAppliedValue(values, path) !== null,
-  );
-  return entries.length === 0 ? {} : toAppliedSettings(Object.fromEntries(entries)).users.items;
+  { applied = {}, record }: PreviousUpdate,
+  next: AppliedSettings,
+): AppliedSettings | Error {
+  const leftOut = record?.leftOut ?? {};
+  const topics = Object.entries(leftOut).filter(([path]) => TOPIC_PATH.test(path));
+  const restored = restoreAppliedSettings({ ...Object.fromEntries(topics), ...values }, next);
+  return restored instanceof Error ? restored : withOmittedUsers(restored, leftOut, applied);
 }
 
 /** Returns one entry for each topic and user that stays in Kafka although `next` does not list it. */
-function collectLeftOut({ applied = {}, record }: PreviousUpdate, next: AppliedSettingsByPath): AppliedSettingsByPath {
+function collectLeftOut(previous: PreviousUpdate, next: AppliedSettingsByPath): AppliedSettingsByPath {
+  const { applied = {}, record } = previous;
   const topics = Object.entries(applied).filter(([path]) => TOPIC_PATH.test(path) && !(path in next));
-  const declared = readUsers(next);
-  const users = Object.entries(readUsers(applied))
-    .filter(([name]) => !Object.hasOwn(declared, name))
-    .map(([name, user]) => [formatSettingPath(["users", "items", name]), JSON.stringify(user)] as const);
+  const users = [...interruptedDeploymentSettings(previous), applied].flatMap((values) =>
+    Object.entries(findOmittedUsers(values, next)),
+  );
   const all = { ...record?.leftOut, ...Object.fromEntries([...topics, ...users]) };
   const exists = (path: string): boolean =>
     ["present", "locked"].includes((readAppliedValue(all, path) as { state?: string } | null)?.state ?? "");

@@ -6,13 +6,13 @@ import type { Settings } from "../../components/settings.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import { DELETION_PROTECTION_OFF } from "../approvals/allowDataLoss.ts";
 import type { Loss, Removals } from "../plan/types.ts";
-import { type AppliedSettings, restoreAppliedSettings } from "./appliedSettings.ts";
-import { interruptedDeploymentSettings, listOmittedUsers, withUnmanagedTopics } from "./history.ts";
+import type { AppliedSettings } from "./appliedSettings.ts";
+import { interruptedDeploymentSettings, restoreWithLeftOut } from "./history.ts";
 import type { PreviousUpdate } from "./read.ts";
 import { findBrokerDefaultLosses, findOffsetLosses } from "./recordLoss.ts";
 import { findTieredStoreChange, findUnreadableSegments } from "./rules/tieredStorage.ts";
 import { findTopicLosses } from "./topicPlan.ts";
-import { findRevokedAccess, type OmittedUsers } from "./userPlan.ts";
+import { findRevokedAccess } from "./users/userPlan.ts";
 
 interface Safeguard {
   readonly setting: string;
@@ -69,11 +69,7 @@ function backupLosses({ backup: before }: AppliedSettings, { backup: after }: Se
  * Lists the data, access and safeguards that are lost when the settings change from `previous` to `next`.
  * @param previous undefined if the cluster may have topics and users, but the settings that created them are unknown
  */
-function removalsBetween(
-  previous: AppliedSettings | undefined,
-  next: Settings,
-  omittedUsers?: OmittedUsers,
-): DeclaredRemovals {
+function removalsBetween(previous: AppliedSettings | undefined, next: Settings): DeclaredRemovals {
   const toLosses = (causedBy: Loss["causedBy"], lines: readonly string[]) => lines.map((line) => ({ line, causedBy }));
   const otherLosses = previous && [
     ...toLosses("restart", tieredStoreLosses(previous, next)),
@@ -83,7 +79,7 @@ function removalsBetween(
   ];
   return {
     losses: [...toLosses("reconcile", findTopicLosses(previous, next)), ...(otherLosses ?? [])],
-    revocations: findRevokedAccess(previous, next, omittedUsers),
+    revocations: findRevokedAccess(previous, next),
     safeguards: SAFEGUARDS.flatMap(({ isOn, ...safeguard }) =>
       previous && isOn(previous) && !isOn(next) ? safeguard : [],
     ),
@@ -101,12 +97,8 @@ export function findRemovals(previousUpdate: PreviousUpdate, next: Settings, has
   const { applied } = previousUpdate;
   const all = applied
     ? [applied, ...interruptedDeploymentSettings(previousUpdate)].map((values) => {
-        const previous = restoreAppliedSettings(withUnmanagedTopics(values, previousUpdate), next);
-        return removalsBetween(
-          previous instanceof Error ? undefined : previous,
-          next,
-          listOmittedUsers(previousUpdate),
-        );
+        const previous = restoreWithLeftOut(values, previousUpdate, next);
+        return removalsBetween(previous instanceof Error ? undefined : previous, next);
       })
     : hasVolumes || previousUpdate.record !== undefined
       ? [removalsBetween(undefined, next)]

@@ -16,6 +16,7 @@ import { tokenPrincipals } from "../../../kafka/security/tokens.ts";
 import type { Revocation } from "../../../stacks/plan/types.ts";
 import type { AppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { appliedUsers } from "../../../stacks/state/rules/rule.ts";
+import type { ExistingUser } from "../../../stacks/state/users/omittedUsers.ts";
 import type { Mark } from "./types.ts";
 
 const accountsOf = (name: string, user: UserSettings): string[] => [
@@ -26,12 +27,12 @@ const accountsOf = (name: string, user: UserSettings): string[] => [
 /** Maps each login of a user to a text that differs whenever its password differs. */
 const passwordsOf = (
   name: string,
-  { state, password, passwordFrom = "", credential }: UserSettings,
+  { state, password, passwordFrom = "", credential, hasForgottenPassword = false }: ExistingUser,
 ): Map<string, string> =>
   new Map(
     (state === "absent" || password === false ? [] : validPasswordGenerations(credential)).map((generation) => [
       usernameForGeneration(name, generation),
-      `${generation} ${passwordFrom}`,
+      `${generation} ${passwordFrom} ${hasForgottenPassword}`,
     ]),
   );
 

@@ -29,7 +29,7 @@ import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
 import { flattenAppliedSettings, toAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { extractDeployedObjects } from "../../../../stacks/state/deployedObjects.ts";
 import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
-import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
+import { formatUserPlan } from "../../../../stacks/state/users/userPlan.ts";
 import { readCommandInput } from "../../../support/agent/commandInputs.ts";
 import { run } from "../../../support/agent/reconcileRun.ts";
 import { fakeKafka } from "../../../support/fakes/fakeKafka.ts";

@@ -7,7 +7,7 @@ import { summarizeTopicUsage } from "../../../../deploy/cluster/topics/usage.ts"
 import { stepCommandOf } from "../../../../deploy/steps/statuses.ts";
 import { listMultiStepProcedures } from "../../../../deploy/steps/steps.ts";
 import { flattenAppliedSettings, toAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
+import { formatUserPlan } from "../../../../stacks/state/users/userPlan.ts";
 import { createTestCa } from "../../../support/security/certificates.ts";
 import { AWKWARD_SUBJECT, certificateStack, type UserItems } from "../../../support/settings/certificateUsers.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";

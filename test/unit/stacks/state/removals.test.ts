@@ -218,6 +218,31 @@ describe("the plan's notice of revoked access", () => {
       assert.equal(revoked(deployed(app({}), app(user), app()), app(user.state === "absent" ? {} : user)), "");
   });
 
+  it("reports the password of an omitted user that only an interrupted deployment had declared", () => {
+    const omitted = finished(begun(deployed(app()), app({})), app());
+    assert.match(revoked(omitted, app({})), /^app: loses the password that it had before/);
+  });
+
+  it("reports nothing if a user is put back after the deployment that omitted it was interrupted", () => {
+    assert.equal(revoked(begun(deployed(app({})), app()), app({})), "");
+  });
+
+  it("reports the tokens of a user when it is omitted, and not again when it returns", () => {
+    const withTokens = (user?: User): SettingsInput => ({
+      ...app(user),
+      security: { mode: "scram-tls", tokens: { client: { issuer: "kubernetes" } } },
+    });
+    const before = withTokens({ password: false, serviceAccounts: ["shop/a"] });
+    assert.equal(
+      revoked(deployed(before), withTokens()),
+      "app: is no longer in the stack file, so it loses the login of ServiceAccount shop/a",
+    );
+    assert.equal(
+      revoked(deployed(before, withTokens()), withTokens({ password: false, serviceAccounts: ["shop/b"] })),
+      "",
+    );
+  });
+
   it("reports a new deny ACL, and a password that is replaced by a password from a Secret", () => {
     const denied = app({ acls: [{ permission: "deny", operations: ["All"], resource: "topic", name: "*" }] });
     assert.match(revoked(deployed(app({})), denied), /^app: is denied All on topic "\*"/);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";
-import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
+import { formatUserPlan } from "../../../../stacks/state/users/userPlan.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
 
 type Items = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>;

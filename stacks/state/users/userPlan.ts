@@ -1,45 +1,17 @@
 /** Describes the changes to users, so that the plan shows who gains or loses access. */
 
-import type { Settings, UserSettings } from "../../components/settings.ts";
-import type { Acl, AclPermission } from "../../kafka/access/acl.ts";
-import { listCertificateSubjects, openCertificateGenerations } from "../../kafka/access/certificatePrincipals.ts";
-import { validPasswordGenerations } from "../../kafka/access/logins.ts";
-import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
-import type { Revocation } from "../plan/types.ts";
-import type { AppliedSettings } from "./appliedSettings.ts";
-import { appliedUsers } from "./rules/rule.ts";
+import type { Settings, UserSettings } from "../../../components/settings.ts";
+import type { Acl, AclPermission } from "../../../kafka/access/acl.ts";
+import { listCertificateSubjects, openCertificateGenerations } from "../../../kafka/access/certificatePrincipals.ts";
+import { validPasswordGenerations } from "../../../kafka/access/logins.ts";
+import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
+import type { Revocation } from "../../plan/types.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
+import { appliedUsers } from "../rules/rule.ts";
+import type { ExistingUser } from "./omittedUsers.ts";
 
 /** Settings that an earlier release applied may have no `users`. */
 const anonymousUserOf = ({ users }: Partial<Pick<AppliedSettings, "users">> = {}) => users?.anonymous;
-
-/** The users that an earlier deployment left in Kafka, each with its last declared settings. */
-export type OmittedUsers = Readonly<Record<string, UserSettings>>;
-
-/** A user as Kafka has it before the deployment. */
-interface ExistingUser extends UserSettings {
-  /** Set if Kafka still accepts a generated password that has left Pulumi's state, so that the user gets a new one. */
-  readonly hasForgottenPassword?: boolean;
-}
-
-/** An omitted user keeps its password and tokens with their ACLs, but only declared certificates may have ACLs. */
-function toExistingUser({ certificate: _, certificateSubjects: __, ...user }: UserSettings): ExistingUser {
-  if (describePasswordsAndTokens(user).length === 0) return { ...user, state: "absent" };
-  const isGenerated = user.password !== false && user.passwordFrom === undefined;
-  return isGenerated ? { ...user, password: false, hasForgottenPassword: user.state === "present" } : user;
-}
-
-/** Only the omitted users that `next` declares again are included, because the deployment does not touch the others. */
-const listExistingUsers = (
-  previous: AppliedSettings | undefined,
-  omitted: OmittedUsers,
-  { users }: Settings,
-): ReadonlyMap<string, ExistingUser> =>
-  new Map([
-    ...Object.entries(omitted)
-      .filter(([name]) => Object.hasOwn(users.items, name))
-      .map(([name, user]) => [name, toExistingUser(user)] as const),
-    ...Object.entries(appliedUsers(previous ?? {})),
-  ]);
 
 const LOCK_EFFECT = "it can no longer log in, read or write";
 
@@ -51,25 +23,23 @@ const describeCertificates = (user: UserSettings): string[] => [
   ...listCertificateSubjects(user).map(({ ca, subject }) => `the certificates of CA ${ca} for "${subject}"`),
 ];
 
-const describePasswordsAndTokens = ({
-  password,
-  passwordFrom,
-  credential,
-  serviceAccounts = [],
-  subjects = [],
-}: UserSettings): string[] => [
-  ...(password === false
-    ? []
-    : validPasswordGenerations(credential).map(
-        (generation) => `the password of generation ${generation}${passwordFrom ? ` from Secret ${passwordFrom}` : ""}`,
-      )),
+const describeTokens = ({ serviceAccounts = [], subjects = [] }: UserSettings): string[] => [
   ...serviceAccounts.map((account) => `the login of ServiceAccount ${account}`),
   ...subjects.map((subject) => `the login of subject ${JSON.stringify(subject)}`),
 ];
 
+function describePasswords({ password, passwordFrom, credential, hasForgottenPassword }: ExistingUser): string[] {
+  if (password === false) return [];
+  if (hasForgottenPassword === true) return ["the password that it had before it was removed from the stack file"];
+  return validPasswordGenerations(credential).map(
+    (generation) => `the password of generation ${generation}${passwordFrom ? ` from Secret ${passwordFrom}` : ""}`,
+  );
+}
+
 /** Lists the ways in which a client can authenticate as a user. */
-const describeCredentials = (user: UserSettings): string[] => [
-  ...describePasswordsAndTokens(user),
+const describeCredentials = (user: ExistingUser): string[] => [
+  ...describePasswords(user),
+  ...describeTokens(user),
   ...describeCertificates(user),
 ];
 
@@ -110,14 +80,11 @@ function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
 }
 
 /** A locked user's password is already revoked. Everything else counts, because it applies again when the user is unlocked. */
-function describeLosses(before: ExistingUser | undefined, after: UserSettings): string[] {
+function describeLosses(before: UserSettings | undefined, after: UserSettings): string[] {
   if (before === undefined || before.state === "absent") return [];
   const logins = new Set(describeCredentials(after));
   const previousLogins = describeCredentials(before.state === "locked" ? { ...before, password: false } : before);
   const lost = [
-    ...(before.hasForgottenPassword === true
-      ? ["the password that it had before it was removed from the stack file"]
-      : []),
     ...previousLogins.filter((login) => !logins.has(login)),
     ...notCovered(userAcls(before, "allow"), userAcls(after, "allow")),
   ];
@@ -133,7 +100,7 @@ function describeLosses(before: ExistingUser | undefined, after: UserSettings): 
  * Describes the access that a user loses.
  * @param before undefined if no deployment is known to have declared the user. The user may still exist in Kafka.
  */
-function describeRevocations(before: ExistingUser | undefined, after: UserSettings): string[] {
+function describeRevocations(before: UserSettings | undefined, after: UserSettings): string[] {
   const note = describeCertificates(before ?? after).length > 0 ? `; ${CERTIFICATE_LOCK_EFFECT}` : "";
   if (after.state === "absent" && before?.state !== "absent")
     return [`removed${before ? "" : " if it exists"}, with its password, ACLs and quotas${note}`];
@@ -147,18 +114,17 @@ const toRevocation = (user: string, text: string): Revocation => ({ user, line: 
  * Lists each user that is removed or locked, that loses a credential or an ACL, or that gets a deny ACL.
  * @param previous undefined if Kafka may have users, but the settings that created them are unknown
  */
-export function findRevokedAccess(
-  previous: AppliedSettings | undefined,
-  next: Settings,
-  omittedEarlier: OmittedUsers = {},
-): Revocation[] {
-  const { users } = next;
-  const before = listExistingUsers(previous, omittedEarlier, next);
+export function findRevokedAccess(previous: AppliedSettings | undefined, { users, teams }: Settings): Revocation[] {
+  const before = new Map(Object.entries(appliedUsers(previous ?? {})));
   const declared = Object.entries(users.items).flatMap(([name, user]) =>
     describeRevocations(before.get(name), user).map((text) => toRevocation(name, text)),
   );
+  // An omitted user keeps its password, but only declared certificates and tokens may have ACLs.
   const omitted = [...before].flatMap(([name, user]) => {
-    const lost = Object.hasOwn(users.items, name) ? [] : describeCertificates(user);
+    if (Object.hasOwn(users.items, name)) return [];
+    // A self-service team declares its users' ServiceAccounts in its own namespaces.
+    const keepsTokens = user.state === "absent" || teams?.items[user.team ?? ""]?.requests === true;
+    const lost = [...(keepsTokens ? [] : describeTokens(user)), ...describeCertificates(user)];
     return lost.length === 0
       ? []
       : [toRevocation(name, `is no longer in the stack file, so it loses ${lost.join("; ")}`)];
@@ -188,8 +154,8 @@ function describeGains(before: UserSettings | undefined, after: UserSettings): s
 }
 
 /** Lists the users that lose access, then the users that are new, are unlocked or gain permissions or certificates. */
-export function formatUserPlan(previous: AppliedSettings, next: Settings, omittedEarlier: OmittedUsers = {}): string[] {
-  const before = listExistingUsers(previous, omittedEarlier, next);
+export function formatUserPlan(previous: AppliedSettings, next: Settings): string[] {
+  const before = new Map(Object.entries(appliedUsers(previous)));
   const admitted = Object.entries(next.users.items).flatMap(([name, user]) => {
     if (user.state === "absent") return [];
     const gains = describeGains(before.get(name), user);
@@ -203,5 +169,5 @@ export function formatUserPlan(previous: AppliedSettings, next: Settings, omitte
   });
   const anonymousGains = next.users.anonymous ? describeGains(anonymousUserOf(previous), next.users.anonymous) : [];
   const anonymous = anonymousGains.map((gain) => `${ANONYMOUS_USER} (clients that do not log in): ${gain}`);
-  return [...findRevokedAccess(previous, next, omittedEarlier).map(({ line }) => line), ...admitted, ...anonymous];
+  return [...findRevokedAccess(previous, next).map(({ line }) => line), ...admitted, ...anonymous];
 }
