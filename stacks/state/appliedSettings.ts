@@ -92,8 +92,8 @@ export const formatAppliedValues = (values: AppliedSettingsByPath): string =>
     .sort()
     .join("");
 
-/** Matches one `path = value` line. A quoted key may contain any character. */
-const LINE = /^((?:[^\s"]|"(?:[^"\\]|\\.)*")+) = (.+)$/;
+/** Matches one `path = value` line. A quoted key or a value may contain any character, including U+2028. */
+const LINE = /^((?:[^\s"]|"(?:[^"\\]|\\.)*")+) = (.+)$/s;
 
 /**
  * Parses the `appliedShape` output, which is the only form in which the first two releases stored the settings. A

@@ -43,6 +43,11 @@ describe("the stored form of the applied settings", () => {
     );
   });
 
+  it("keeps a value that contains a Unicode line separator", () => {
+    const text = formatAppliedSettings({ ...settings(), labels: { note: "a\u2028b" } });
+    assert.equal(toAppliedSettings(parseAppliedValues(text)).labels["note"], "a\u2028b");
+  });
+
   it("changes by one line if one setting changes", () => {
     const lines = (set?: Record<string, unknown>) => formatAppliedSettings(settings(set)).split("\n");
     const before = lines();
