@@ -40,6 +40,8 @@ export const checkAccess: PropertyCheck = ({ step, deployment, after }, { histor
     if (history.revokedUsers.has(user) || (current.get(user)?.size ?? 0) === 0) continue;
     // The plan cannot know whether an unfinished deployment has granted an ACL, so it lists the ACL in either case.
     if (history.wasUnfinished && line.includes(": loses ")) continue;
+    // Nor can it know whether that deployment has unlocked the user.
+    if (history.wasUnfinished && line.includes(": locked: ") && ![...(current.get(user) ?? [])].some(isLogin)) continue;
     const isCorrected = deployment.result.output
       .split("\n")
       .some((each) => /^ +(?:not done|unknown):/.test(each) && each.endsWith(line));
