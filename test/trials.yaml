@@ -5,4 +5,20 @@
 
 requiredSteps: {api: 1000, pods: 150}
 sequences:
-  - {level: api, seed: 63605708, steps: 25, commit: 3192febc}
+  - {level: api, seed: 45744501, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744502, steps: 25, commit: c642891b}
+  - {level: api, seed: 94972285, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744503, steps: 25, commit: c642891b}
+  - {level: api, seed: 94972286, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744504, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744505, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744506, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744507, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744508, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744509, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744510, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744511, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744512, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744513, steps: 25, commit: c642891b}
+  - {level: api, seed: 45744514, steps: 25, commit: c642891b}
+  - {level: pods, seed: 60687869, steps: 25, commit: e714426e}
