@@ -40,7 +40,8 @@ function startDeployment(
   { way, words }: DeployStep,
   duringQuestion: () => Promise<void>,
 ): RunningCommand {
-  const { project, level, approval } = trial;
+  const { project, level } = trial;
+  const { approval } = trial.history;
   if (way === "pulumi") {
     const env = words.includes("--now") ? { KAFKA_PLATFORM_NOW: "true" } : {};
     return project.startPulumi(toPulumiWords(words), env);
@@ -68,7 +69,8 @@ const joinPlans = (first: PrintedPlan, second: PrintedPlan): PrintedPlan => ({
 });
 
 export async function runDeployment(trial: Trial, step: DeployStep): Promise<Effects> {
-  const { project, level, events, approval } = trial;
+  const { project, level, events } = trial;
+  const { approval } = trial.history;
   const { way, words, fault } = step;
   const fileBefore = project.file.settings;
   const happened: { hadFault: boolean; victims?: Map<string, number>; second?: CommandResult } = { hadFault: false };

@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
 import type { KafkaState } from "./levels/level.ts";
-import { subjectOf } from "./observations/printedPlan.ts";
+import { type PrintedPlan, subjectOf } from "./observations/printedPlan.ts";
 import { isReady, listChanges, listNodePods, type Snapshot } from "./observations/snapshot.ts";
 import { MANUAL_FIX_PATH } from "./steps.ts";
 import type { Deployment, Transition } from "./transition.ts";
@@ -14,6 +14,8 @@ export class History {
   acceptedFile: JsonObject;
   /** The stack file that was accepted before that. */
   previousFile: JsonObject;
+  /** The approved plan. Once its stack file is deployed, only the part that waits for a window is left. */
+  approval: { readonly fingerprint: string; readonly settings: JsonObject; readonly plan: PrintedPlan } | undefined;
   /** The objects after the last finished deployment. */
   deployed: Snapshot = new Map();
   /** `perhaps` follows a deployment that ended early without a change in the cluster, but may have recorded its start. */
@@ -64,6 +66,7 @@ export class History {
       this.isUnfinished = false;
       this.deployed = after.snapshot;
       this.#adoptManualFixes(deployment);
+      this.#useApproval(deployment);
     } else if (listChanges(before.snapshot, after.snapshot).size > 0) this.isUnfinished = true;
     else this.isUnfinished ||= "perhaps";
   }
@@ -85,6 +88,12 @@ export class History {
       if (getAtPath(settings, MANUAL_FIX_PATH) === memory) this.editedObjects.delete(key);
       else if (this.#manualFixes.delete(key)) this.editedObjects.add(key);
     }
+  }
+
+  #useApproval({ settings }: Deployment): void {
+    if (this.approval === undefined || !isDeepStrictEqual(this.approval.settings, settings)) return;
+    const plan = { ...this.approval.plan, pods: [], losses: [], revocations: [], undoneChanges: [] };
+    this.approval = { ...this.approval, plan };
   }
 
   #forgetConfirmations({ plan }: Deployment): void {

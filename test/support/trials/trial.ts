@@ -10,7 +10,7 @@ import { History } from "./history.ts";
 import type { Level } from "./levels/level.ts";
 import { NewStack } from "./observations/newStack.ts";
 import { PodEvents } from "./observations/podEvents.ts";
-import { type PrintedPlan, readPlan } from "./observations/printedPlan.ts";
+import { readPlan } from "./observations/printedPlan.ts";
 import { isBroker, isNode, keyOf, listKind, listNodePods } from "./observations/snapshot.ts";
 import type { Project } from "./project.ts";
 import { checkAccess } from "./properties/access.ts";
@@ -62,7 +62,6 @@ export class Trial {
   readonly start: Start;
   readonly log: TrialOptions["log"];
   readonly violations: Violation[] = [];
-  approval: { readonly fingerprint: string; readonly plan: PrintedPlan } | undefined;
   observation: Observation = {
     snapshot: new Map(),
     kafka: { state: undefined, canWrite: undefined, lostRecords: new Map(), approvedLosses: [], topicsBelowMinIsr: [] },
@@ -211,7 +210,9 @@ export class Trial {
   async #approve(): Promise<CommandResult> {
     const [text, json] = await Promise.all([this.project.run("preview"), this.project.run("preview", "--json")]);
     const { fingerprint } = (json.code === 0 ? JSON.parse(json.stdout) : {}) as { fingerprint?: string };
-    this.approval = fingerprint === undefined ? undefined : { fingerprint, plan: readPlan(text.stdout) };
+    const { settings } = this.project.file;
+    this.history.approval =
+      fingerprint === undefined ? undefined : { fingerprint, settings, plan: readPlan(text.stdout) };
     return text;
   }
 

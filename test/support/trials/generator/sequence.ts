@@ -112,7 +112,7 @@ export class SequenceGenerator {
         yield { kind: "approve" };
         if (random.chance(0.5))
           yield* random.chance(0.6) ? this.#edit() : this.#group(random.pick(["change", "kubectl", "podFault"]));
-        if (this.#trial.approval !== undefined) yield* this.#deploy(["up"], "approved");
+        if (this.#trial.history.approval !== undefined) yield* this.#deploy(["up"], "approved");
         return;
       case "procedure": {
         const words = random.pick(this.#procedures);
