@@ -22,3 +22,9 @@ sequences:
   - {level: api, seed: 45744513, steps: 25, commit: c642891b}
   - {level: api, seed: 45744514, steps: 25, commit: c642891b}
   - {level: pods, seed: 60687869, steps: 25, commit: e714426e}
+  - {level: api, seed: 38136609, steps: 25, commit: d3df6b30}
+  - {level: pods, seed: 20801577, steps: 25, commit: d3df6b30}
+  - {level: pods, seed: 20801578, steps: 25, commit: d3df6b30}
+  - {level: pods, seed: 20801579, steps: 25, commit: d3df6b30}
+  - {level: pods, seed: 20801580, steps: 25, commit: d3df6b30}
+  - {level: pods, seed: 20801581, steps: 25, commit: d3df6b30}
