@@ -28,3 +28,26 @@ sequences:
   - {level: pods, seed: 20801579, steps: 25, commit: d3df6b30}
   - {level: pods, seed: 20801580, steps: 25, commit: d3df6b30}
   - {level: pods, seed: 20801581, steps: 25, commit: d3df6b30}
+  - {level: api, seed: 76276729, steps: 25, commit: 7050810e}
+  - {level: api, seed: 76276730, steps: 25, commit: 7050810e}
+  - {level: api, seed: 76276731, steps: 25, commit: 7050810e}
+  - {level: api, seed: 76276732, steps: 25, commit: 7050810e}
+  - {level: api, seed: 76276733, steps: 25, commit: 7050810e}
+  - {level: api, seed: 13181410, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181411, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181412, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181413, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181414, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181415, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181416, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181417, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181418, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181419, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181420, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181421, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181422, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181423, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 13181424, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 58500442, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 58500443, steps: 25, commit: 9d2bd27d}
+  - {level: api, seed: 58500444, steps: 25, commit: 9d2bd27d}
