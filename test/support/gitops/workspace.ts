@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { type KubeConfig, type KubernetesObject, KubernetesObjectApi, type V1Pod } from "@kubernetes/client-node";
 import { parseAllDocuments } from "yaml";
 import { IMAGE_ENVIRONMENT, IMAGE_PROJECT_FOLDER, IMAGE_PULUMI_FOLDER } from "../../../cli/gitops/dockerfile.ts";
@@ -28,6 +28,18 @@ import { runCommandInProcess } from "../processes/inProcessCommand.ts";
 const PACKAGE_FOLDER = `${IMAGE_PROJECT_FOLDER}/node_modules/kafka-platform`;
 const MANIFEST = JSON.stringify({ private: true, type: "module", dependencies: { "kafka-platform": "1.0.0" } });
 const RUN_SECONDS = 900;
+const NODE_FOLDER = "/opt/node";
+
+/**
+ * The local cluster has only the agent's image, whose Node.js is too old for the Pulumi program. The pod therefore gets
+ * this machine's Node.js, with the compiler's libraries that it has loaded.
+ */
+function copyNodeTo(folder: string): void {
+  const { sharedObjects } = process.report.getReport() as { sharedObjects: string[] };
+  const libraries = sharedObjects.filter((path) => /\/lib(?:atomic|stdc\+\+|gcc_s)\.so/.test(path));
+  for (const path of libraries) copyFileSync(path, join(folder, basename(path)));
+  copyFileSync(process.execPath, join(folder, "node"));
+}
 
 export interface WorkspaceRun {
   readonly succeeded: boolean;
@@ -51,9 +63,10 @@ export class Workspace {
     this.#namespace = deployNamespaceOf(platformNamespace);
     this.#pods = new Pods(kubeconfig, this.#namespace);
     this.#podName = `${stack}-workspace-0`;
-    for (const name of ["project", "state", "links", "image/node_modules/kafka-platform"])
+    for (const name of ["project", "state", "links", "node", "image/node_modules/kafka-platform"])
       mkdirSync(join(this.#folder, name), { recursive: true });
     chmodSync(join(this.#folder, "state"), 0o777);
+    copyNodeTo(join(this.#folder, "node"));
     for (const name of ["project", "image"]) writeFileSync(join(this.#folder, name, "package.json"), MANIFEST);
     symlinkSync(PACKAGE_FOLDER, join(this.#folder, "links/kafka-platform"));
     symlinkSync(`${PACKAGE_FOLDER}/node_modules/@pulumi`, join(this.#folder, "links/@pulumi"));
@@ -153,11 +166,15 @@ export class Workspace {
       [IMAGE_PROJECT_FOLDER]: join(this.#folder, "image"),
       [PACKAGE_FOLDER]: projectPath(),
       [IMAGE_PULUMI_FOLDER]: dirname(pulumi),
+      [NODE_FOLDER]: join(this.#folder, "node"),
       ...plugins,
     });
     const env = {
       ...IMAGE_ENVIRONMENT,
-      PATH: [IMAGE_ENVIRONMENT["PATH"], ...Object.keys(plugins), "/opt/random/local/providers/bin"].join(":"),
+      PATH: [NODE_FOLDER, IMAGE_ENVIRONMENT["PATH"], ...Object.keys(plugins), "/opt/random/local/providers/bin"].join(
+        ":",
+      ),
+      LD_LIBRARY_PATH: NODE_FOLDER,
       PULUMI_BACKEND_URL: "file:///state",
       PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-tests",
       PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true",
