@@ -260,7 +260,7 @@ endurance/certificateUsers:
 endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, cli/disasterRecovery]
-  last: {passed: 3, seconds: 302, date: 2027-01-03, commit: 3f954fc1}
+  last: {passed: 3, seconds: 244, date: 2027-01-09, commit: 6a375393}
 endurance/changeOverDeletedAcls:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -276,7 +276,7 @@ endurance/changeOverReleased:
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 3, seconds: 99, date: 2027-01-01, commit: 99db4a97}
+  last: {passed: 3, seconds: 115, date: 2027-01-09, commit: 6a375393}
 endurance/changeOverZooKeeper:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -439,7 +439,7 @@ endurance/llmAnalyticsHub:
 endurance/lockedOut:
   class: rotation
   folders: [components/users]
-  last: {passed: 2, seconds: 276, date: 2027-01-02, commit: "42c3729f"}
+  last: {passed: 2, seconds: 762, date: 2027-01-09, commit: 6a375393}
 endurance/logLevels:
   class: rotation
   folders: [kafka/logLevels.ts, components/brokers/job]
@@ -459,7 +459,7 @@ endurance/lostSchemas:
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
-  last: {passed: 8, seconds: 802, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 8, seconds: 911, date: 2027-01-09, commit: 6a375393}
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
@@ -500,7 +500,7 @@ endurance/oneBroker:
 endurance/operatorCalls:
   class: rotation
   folders: [cli/gitops, deploy/gitops, deploy/engine/killed]
-  last: {passed: 3, seconds: 571, date: 2027-01-03, commit: 8cfe832b}
+  last: {passed: 3, seconds: 553, date: 2027-01-09, commit: eb0c7734}
 endurance/ownProgram:
   class: release
   last: {passed: 3, seconds: 494, date: 2027-01-04, commit: e40de569}
@@ -515,7 +515,7 @@ endurance/pendingBroker:
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, stacks/plan, deploy/plan]
-  last: {passed: 8, seconds: 380, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 8, seconds: 443, date: 2027-01-09, commit: 6a375393}
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
@@ -614,7 +614,7 @@ endurance/revokedIdentities:
 endurance/rollback:
   class: rotation
   folders: [components/rollout/job/rollback, stacks/state/rollback]
-  last: {passed: 4, seconds: 632, date: 2027-01-04, commit: 83a82d48}
+  last: {passed: 4, seconds: 928, date: 2027-01-09, commit: 6a375393}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -653,7 +653,7 @@ endurance/tokens:
   last: {passed: 3, seconds: 2166, date: 2027-01-02, commit: "4eea3463"}
 endurance/trialRegressions:
   class: release
-  last: {passed: 1, seconds: 393, date: 2027-01-05, commit: 9d7a345b}
+  last: {passed: 1, seconds: 457, date: 2027-01-09, commit: 6a375393}
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]
