@@ -47,7 +47,7 @@ export interface BackupCommandRequest {
   readonly changes: boolean;
   readonly say: (text: string) => void;
   /** Is called repeatedly with the pod's log so far. */
-  readonly heard?: ((log: string) => void) | undefined;
+  readonly onLog?: ((log: string) => void) | undefined;
 }
 
 /** Returns the topic that a command writes records to, or undefined for a dry run. */
@@ -92,14 +92,14 @@ export async function runBackupCommandInPod(
   access: KubeconfigSource,
   request: BackupCommandRequest,
 ): Promise<PodRunResult> {
-  const { namespace, role, say, heard } = request;
+  const { namespace, role, say, onLog } = request;
   const { name, pod, running: job } = await prepareJob(access, request);
   const run = {
     namespace,
     seconds: DEADLINE_SECONDS_BY_COMMAND[role] ?? DEFAULT_DEADLINE_SECONDS,
     tailLines: FULL_LOG_LINES,
     say,
-    heard,
+    onLog,
   };
   if (job === undefined) return await runOneOffJob(access, { ...run, name, pod });
   say(`Job ${job} is already restoring these records. Waiting for it to finish.`);

@@ -2,6 +2,7 @@
  * Implements `backup recover`, which rebuilds a platform from its stack file and backup bucket after the
  * cluster is lost.
  */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -24,6 +25,7 @@ import { losses } from "../../deploy/plan/notices.ts";
 import { startProgressDisplay } from "../../deploy/progress/liveProgress.ts";
 import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
+import { formatElapsed } from "../../kafka/values/elapsedTime.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
@@ -122,13 +124,13 @@ export async function recoverPlatform(
       warnings.push(...result.warnings);
       done.push(describeRecoveryStep(step));
       await writeRecoveryState(access, namespace, { ...state, done, backup: backupId, warnings });
-      say(`done in ${formatElapsed(since)}: ${describeRecoveryStep(step)}`);
+      say(`done in ${formatTimeSince(since)}: ${describeRecoveryStep(step)}`);
     }
   });
   await deleteRecoveryState(access, namespace);
   const failing = await findFailingComponents(stack, engine);
   for (const warning of warnings) say(warning);
-  say(`recovered in ${formatElapsed(begin)}: applications can start${formatComponentProblems(failing)}`);
+  say(`recovered in ${formatTimeSince(begin)}: applications can start${formatComponentProblems(failing)}`);
   return {
     outcome: "recovered",
     steps: listSteps(steps, done),
@@ -153,7 +155,7 @@ function initialRecoveryState(savedState: RecoveryState | undefined, backup: str
   return { begun, done, backup: backup ?? chosen, warnings };
 }
 
-const formatElapsed = (since: number): string => `${Math.round((Date.now() - since) / 1000)} s`;
+const formatTimeSince = (start: number): string => formatElapsed((Date.now() - start) / 1000);
 
 async function assertBackupConfigured(stack: string, { backup }: Settings, engine: EngineOptions): Promise<void> {
   const missing = findMissingBackupSetting(backup);

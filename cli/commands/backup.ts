@@ -53,10 +53,10 @@ function toRequest({ namespace }: NamespaceTarget, role: AgentCommand, args: rea
 }
 
 function createRunner(platform: NamespaceTarget, role: AgentCommand, ownArgs: readonly string[] = []): JobRunner {
-  return async (args, heard) => {
+  return async (args, onLog) => {
     const request = toRequest(platform, role, [...ownArgs, ...args]);
     const isFollowed = FOLLOWED_COMMANDS.includes(role);
-    const result = await runBackupCommandInPod(platform.access, isFollowed ? { ...request, heard } : request);
+    const result = await runBackupCommandInPod(platform.access, isFollowed ? { ...request, onLog } : request);
     if (result.tooLong) printStderr("The Job reached its time limit. To continue, run the same command again.");
     return result;
   };

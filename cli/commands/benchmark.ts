@@ -10,8 +10,8 @@ export function runBenchmark(input: StackInput & BenchmarkFlags & JobOutputOptio
     const { settings, access } = await resolveStackCluster(input.stack, input);
     const plan = planBenchmarkJob(settings, input);
     printStderr(`A pod runs the benchmark for at most ${plan.seconds} s.`);
-    const run: JobRunner = (args, heard) =>
-      runBenchmarkJob(access, settings, { ...plan, args: [...plan.args, ...args] }, heard);
+    const run: JobRunner = (args, onLog) =>
+      runBenchmarkJob(access, settings, { ...plan, args: [...plan.args, ...args] }, onLog);
     return runAndPrintJob(run, JOB_RESULT_SHAPES.benchmark, input);
   });
 }

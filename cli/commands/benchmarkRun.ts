@@ -110,7 +110,7 @@ export async function runBenchmarkJob(
   access: KubeconfigSource,
   settings: Settings,
   run: BenchmarkJobPlan,
-  heard?: (log: string) => void,
+  onLog?: (log: string) => void,
 ): Promise<PodRunResult> {
   const { namespace, names } = settings;
   const pod = await readJobPodSpec(access, namespace.name, names.topicsJob);
@@ -122,6 +122,6 @@ export async function runBenchmarkJob(
     seconds: run.seconds,
     tailLines: FULL_LOG_LINES,
     remove: true,
-    heard,
+    onLog,
   });
 }

@@ -25,7 +25,7 @@ interface DrInput extends PlatformFlags, JobChangeOptions {
 
 function describeJob(
   { access, namespace }: NamespaceTarget,
-  role: DrAgentCommand,
+  agentCommand: DrAgentCommand,
   { cluster, topics, sharedHost }: DrInput,
   ownArgs: readonly string[],
 ): Pick<Required<JobChange>, "run" | "shape" | "isRunning"> {
@@ -33,12 +33,12 @@ function describeJob(
   const toRequest = (args: readonly string[]): DrJobRequest => ({
     access,
     namespace,
-    role,
+    agentCommand,
     args: [...selection, ...ownArgs, ...args],
   });
   return {
-    run: (args, heard) => runDrJob(toRequest(args), { say: printStderr, heard }),
-    shape: JOB_RESULT_SHAPES[role],
+    run: (args, onLog) => runDrJob(toRequest(args), { say: printStderr, onLog }),
+    shape: JOB_RESULT_SHAPES[agentCommand],
     isRunning: (args) => isDrJobRunning(toRequest(args)),
   };
 }
@@ -46,9 +46,9 @@ function describeJob(
 const valueArgs = (values: Readonly<Record<string, string | number | undefined>>): string[] =>
   Object.entries(values).flatMap(([key, value]) => (value === undefined ? [] : [`--${key}`, String(value)]));
 
-function runReport(role: DrAgentCommand, args: readonly string[], input: DrInput): Promise<void> {
+function runReport(agentCommand: DrAgentCommand, args: readonly string[], input: DrInput): Promise<void> {
   return runJobCommand(input, async () => {
-    const { run, shape } = describeJob(await resolvePlatform(input), role, input, args);
+    const { run, shape } = describeJob(await resolvePlatform(input), agentCommand, input, args);
     return runAndPrintJob(run, shape, input);
   });
 }

@@ -103,7 +103,7 @@ const drill: CommandDefinition = {
   details: "The drill compares the sample with the original records, and then deletes the sample.",
   options: PLATFORM_OPTIONS,
   examples: ["backup drill shop"],
-  page: "backup-archive.md",
+  page: "backup.md#archive-records",
   load: async () => (await actions()).runBackupDrill,
 };
 

@@ -14,7 +14,7 @@ const offsets: CommandDefinition = {
   arguments: [CONNECTOR],
   options: [JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["connector offsets shop orders-to-s3"],
-  page: "connector-offsets.md",
+  page: "connect.md#offsets-of-connectors",
   load: async () => (await import("../commands/connectors/offsets.ts")).runConnectorOffsets,
 };
 
@@ -38,7 +38,7 @@ const reset: CommandDefinition = {
     "connector reset shop orders-to-s3 --to earliest",
     "connector reset shop shop-database --file offsets.json",
   ],
-  page: "connector-offsets.md",
+  page: "connect.md#offsets-of-connectors",
   load: async () => (await import("../commands/connectors/offsets.ts")).runConnectorReset,
 };
 

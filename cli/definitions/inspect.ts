@@ -49,7 +49,7 @@ export const connections: CommandDefinition = {
     ...CLUSTER_OPTIONS,
   ],
   examples: ["connections shop", "connections shop --old-clients --seconds 60"],
-  page: "affected-clients.md",
+  page: "plans.md#who-is-affected-by-a-change",
   load: async () => (await import("../commands/connections.ts")).runConnections,
 };
 

@@ -23,12 +23,16 @@ export type DrAgentCommand = keyof typeof DEADLINE_SECONDS;
 export interface DrJobRequest {
   readonly access: KubeconfigSource;
   readonly namespace: string;
-  readonly role: DrAgentCommand;
+  readonly agentCommand: DrAgentCommand;
   readonly args: readonly string[];
 }
 
-async function readPodSpec({ access, namespace, role }: DrJobRequest): Promise<V1PodSpec> {
-  const [pod, another] = await listCronJobPodSpecs(access, namespace, role === "dr-switch" ? role : "dr-status");
+async function readPodSpec({ access, namespace, agentCommand }: DrJobRequest): Promise<V1PodSpec> {
+  const [pod, another] = await listCronJobPodSpecs(
+    access,
+    namespace,
+    agentCommand === "dr-switch" ? agentCommand : "dr-status",
+  );
   if (!pod)
     throw new Error(
       `Namespace ${namespace} has no stack that replicates another cluster. Run this command on the standby stack, which must have mirrorMaker.enabled and an entry in mirrorMaker.clusters.`,
@@ -44,22 +48,30 @@ async function readPodSpec({ access, namespace, role }: DrJobRequest): Promise<V
   return withStandbyPasswords(pod, users?.data ?? {});
 }
 
+/** A pod's command line is `node <program> <agent command> <arguments>`. */
+const AGENT_COMMAND_INDEX = 2;
+
+/** Returns the CronJob's command line with another agent command, and without `--note`, which only a scheduled run uses. */
+const withAgentCommand = (commandLine: readonly string[], agentCommand: DrAgentCommand): string[] =>
+  commandLine.with(AGENT_COMMAND_INDEX, agentCommand).filter((word) => word !== "--note");
+
 /** Returns the Job's name and pod, and the Job that is already doing the same, if there is one. */
 async function prepareJob(
   request: DrJobRequest,
 ): Promise<{ readonly name: string; readonly pod: V1PodSpec; readonly running: string | undefined }> {
-  const { access, namespace, role, args } = request;
+  const { access, namespace, agentCommand, args } = request;
   const pod = await readPodSpec(request);
   const [container] = pod.containers;
-  const [node = "", program = "", , ...baseArgs] = (container?.command ?? []).filter((word) => word !== "--note");
-  const command = [node, program, role, ...baseArgs, ...args];
+  const command = [...withAgentCommand(container?.command ?? [], agentCommand), ...args];
   if (container) container.command = command;
-  const name = `kafka-${role}`;
+  const name = `kafka-${agentCommand}`;
   // Only one switch may run at a time, because one Job would remove the DENY ACLs that the other relies on. A plan is no
   // conflict, and its Job counts as running for some seconds after the user has seen the plan.
   const conflict = (other: readonly string[]) => (other.includes("--yes") ? "is moving clients" : undefined);
   const running =
-    role === "dr-switch" ? await findIdenticalRunningJob(access, { namespace, name, command }, conflict) : undefined;
+    agentCommand === "dr-switch"
+      ? await findIdenticalRunningJob(access, { namespace, name, command }, conflict)
+      : undefined;
   return { name, pod, running };
 }
 
@@ -70,12 +82,12 @@ export async function isDrJobRunning(request: DrJobRequest): Promise<boolean> {
 
 export async function runDrJob(
   request: DrJobRequest,
-  { say, heard }: Pick<JobWatchOptions, "say" | "heard">,
+  listeners: Pick<JobWatchOptions, "say" | "onLog">,
 ): Promise<PodRunResult> {
-  const { access, namespace, role } = request;
+  const { access, namespace, agentCommand } = request;
   const { name, pod, running: job } = await prepareJob(request);
-  const watch = { namespace, seconds: DEADLINE_SECONDS[role], tailLines: FULL_LOG_LINES, say, heard };
+  const watch = { namespace, seconds: DEADLINE_SECONDS[agentCommand], tailLines: FULL_LOG_LINES, ...listeners };
   if (job === undefined) return runOneOffJob(access, { ...watch, name, pod });
-  say?.(`Job ${job} is already doing this. Waiting for it to finish.`);
+  listeners.say?.(`Job ${job} is already doing this. Waiting for it to finish.`);
   return waitForJobResult(access, { ...watch, job });
 }

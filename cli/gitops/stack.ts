@@ -21,7 +21,7 @@ const resyncSeconds = (windows: readonly MaintenanceWindow[]): number =>
 
 export function renderStack({ stack, namespace, repoDir, windows }: StackInput): string {
   const hasWindows = windows.length > 0;
-  return `# Replace the three values that contain "example", and create the Secret ${STATE_SECRET} (docs/pulumi-operator.md).
+  return `# Replace the three values that contain "example", and create the Secret ${STATE_SECRET} (docs/gitops.md#deploy-commits-with-the-pulumi-kubernetes-operator).
 apiVersion: pulumi.com/v1
 kind: Stack
 metadata:

@@ -36,7 +36,7 @@ const JSON_LAYOUT = /\b(?:Json\w{0,20}|Ecs|Logstash)Layout|pattern\s{0,9}[=:]\s{
 /** Returns `logging.format` if a log4j file, in any of its syntaxes, has a layout that writes JSON. */
 export function convertLogFormat(source: string, file: string): OptionalSetting[] {
   if (!file.split("\n").some((line) => JSON_LAYOUT.test(line.replace(/(?:^\s*!|#).*/, "")))) return [];
-  const change = `${source} has a JSON layout, so logging.format is json; its fields are those in docs/json-logs.md, and your log collector may expect others`;
+  const change = `${source} has a JSON layout, so logging.format is json; its fields are those in docs/logs.md#logs-as-json, and your log collector may expect others`;
   return [{ source, path: ["logging", "format"], value: "json", changes: [change] }];
 }
 

@@ -69,7 +69,7 @@ function describeOutdatedFiles(folder: string, stack: string, files: readonly Gi
 
 const formatNextSteps = (stack: string, namespace: string, isNew: boolean): string[] => [
   "",
-  "To deploy every commit with the Pulumi Kubernetes Operator (docs/pulumi-operator.md):",
+  "To deploy every commit with the Pulumi Kubernetes Operator (docs/gitops.md#deploy-commits-with-the-pulumi-kubernetes-operator):",
   `  docker build -f ${DOCKERFILE} -t <image> . && docker push <image>`,
   ...(isNew ? [`  pulumi login <backend> && pulumi stack init ${stack}`] : []),
   `  kubectl apply -f ${manifestFolder(stack)}/namespaces.yaml`,

@@ -1,5 +1,5 @@
 /**
- * Implements `deploy preview --release`, which shows what another release of kafka-platform would do to a stack before
+ * Implements `preview --release`, which shows what another release of kafka-platform would do to a stack before
  * it is installed. The other release runs the preview with its own rules, so this code depends only on its command line
  * and its CHANGELOG.md.
  */
@@ -25,7 +25,7 @@ export interface ReleasePreview extends SubprocessResult {
 
 /**
  * Installs a release in a temporary copy of the project, and runs its preview.
- * @param args the arguments for `deploy preview`
+ * @param args the arguments for `preview`
  */
 export async function previewRelease(
   project: SubprocessContext,

@@ -1,6 +1,6 @@
 /**
  * Makes plain `pulumi` commands work on the stacks of the local cluster. A command for such a stack gets the same
- * backend, passphrase and working copy as `npm run deploy -- … --local`. Every other command runs unchanged.
+ * backend, passphrase and working copy as a command with `--local`. Every other command runs unchanged.
  */
 
 import { spawnSync } from "node:child_process";

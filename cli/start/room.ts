@@ -7,7 +7,7 @@ import { sum } from "../../kafka/values/lists.ts";
 import { formatBytes } from "../../kafka/values/units.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
-import { type ComputeAmount, parseQuantity, sumPodRequests } from "../../stacks/clusterCheck/quantities.ts";
+import { type ComputeAmount, parseAmount, sumPodRequests } from "../../stacks/clusterCheck/quantities.ts";
 
 export interface NewStack {
   readonly stack: string;
@@ -30,7 +30,7 @@ function freeResources(nodes: readonly V1Node[], pods: readonly V1Pod[]): Comput
   const scheduled = pods.filter((pod) => findSchedulingProblem(pod) === undefined);
   const requested = sumPodRequests(scheduled.flatMap(({ spec }) => spec ?? []));
   const free = (name: keyof ComputeAmount): number =>
-    Math.max(0, sum(nodes.map(({ status }) => parseQuantity(status?.allocatable?.[name]))) - requested[name]);
+    Math.max(0, sum(nodes.map(({ status }) => parseAmount(status?.allocatable?.[name]))) - requested[name]);
   return { cpu: free("cpu"), memory: free("memory") };
 }
 

@@ -6,7 +6,7 @@ import { ResourceFailedError } from "../../deploy/engine/errors.ts";
 import { openStepDurationCache } from "../../deploy/engine/stepTimes.ts";
 import { formatPlanDataLosses, losses } from "../../deploy/plan/notices.ts";
 import { startProgressDisplay } from "../../deploy/progress/liveProgress.ts";
-import { formatElapsed } from "../../deploy/progress/stepWords.ts";
+import { formatElapsed } from "../../kafka/values/elapsedTime.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { EXIT_CODES } from "../parser/exitCodes.ts";
 import { formatConnectionGuide, formatNextSteps } from "./connectionGuide.ts";

@@ -5,7 +5,7 @@ import { agentObjects, agentRuntime, type KafkaAgentArgs } from "../../component
 import { defineComponentClass } from "./base.ts";
 
 export class KafkaAgent extends defineComponentClass("KafkaAgent", (args: KafkaAgentArgs, name: string) => ({
-  place: args,
+  location: args,
   objects: agentObjects(args, name),
   outputs: () => ({
     /**

@@ -11,7 +11,7 @@ import { warnAboutJobProblem } from "../../components/shared/jobs/jobProblem.ts"
 import { defineComponentClass } from "./base.ts";
 
 export class KafkaBackup extends defineComponentClass("KafkaBackup", (args: BackupArgs) => ({
-  place: args.context,
+  location: args.context,
   objects: backupCronJobObjects(args),
   outputs: () => ({
     /** The names of the CronJobs that make backups, and of the CronJob that serves as the template for restore Jobs. */
@@ -26,7 +26,7 @@ export interface AheadArgs extends BackupArgs, PreChangeBackupOptions {}
  * warning.
  */
 export class KafkaBackupAhead extends defineComponentClass("KafkaBackupAhead", (args: AheadArgs) => ({
-  place: args.context,
+  location: args.context,
   objects: preChangeBackupJobObjects(args),
   state: (_, { one }) => {
     const job = one("Job", "job");

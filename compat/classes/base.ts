@@ -10,7 +10,7 @@ import { type RegisteredResources, registerObjects } from "../../components/shar
 
 interface ComponentDescription<Outputs extends object> {
   /** The namespace of the objects, and the Kafka cluster id that some of them refer to. Both are optional. */
-  readonly place?: { readonly namespace: StringInput; readonly clusterId?: StringInput };
+  readonly location?: { readonly namespace: StringInput; readonly clusterId?: StringInput };
   readonly objects: readonly PlatformObject[];
   /** Returns the public fields of the class. By default it has none. */
   readonly outputs?: (registered: RegisteredResources) => Outputs;
@@ -36,8 +36,8 @@ export function defineComponentClass<Args, Outputs extends object = object>(
   return class extends pulumi.ComponentResource {
     constructor(name: string, args: Args, opts?: pulumi.ComponentResourceOptions) {
       super(`kafka:index:${type}`, name, {}, opts);
-      const { place, objects, outputs, state } = describe(args, name);
-      const { namespace = "", clusterId } = place ?? {};
+      const { location, objects, outputs, state } = describe(args, name);
+      const { namespace = "", clusterId } = location ?? {};
       const values = new Map(clusterId === undefined ? [] : [[CLUSTER_ID_DEFERRED_KEY, clusterId]]);
       const registered = registerObjects(this, name, namespace, objects, values);
       const fields = outputs?.(registered) ?? ({} as Outputs);

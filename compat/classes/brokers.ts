@@ -3,7 +3,6 @@
  * components.
  */
 
-import type { KafkaBrokersArgs, KafkaControllersArgs } from "../../components/brokers/args.ts";
 import { clusterIdObjects, type KafkaClusterIdArgs } from "../../components/brokers/clusterIdObjects.ts";
 import { type KafkaNodeMetricsArgs, nodeMetricsObjects } from "../../components/brokers/metricsObjects.ts";
 import { bootstrapAddress, brokerAddresses } from "../../components/brokers/roles.ts";
@@ -12,16 +11,17 @@ import { initialVotersConfigMapObjects, type KafkaVotersArgs } from "../../compo
 import { externalBrokerAddresses } from "../../components/externalAccess/listener.ts";
 import { deferred } from "../../components/shared/deferred.ts";
 import { listBrokerIds } from "../../kafka/brokers/ids.ts";
+import type { KafkaBrokersArgs, KafkaControllersArgs } from "../adapters/nodeArgs.ts";
 import { rollingBrokerObjects, rollingControllerObjects } from "../adapters/rollingUpdates.ts";
 import { defineComponentClass } from "./base.ts";
 
-export type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
+export type { KafkaBrokersArgs } from "../adapters/nodeArgs.ts";
 
 const externalAddresses = ({ externalAccess, kafka }: KafkaBrokersArgs["cluster"]): string | undefined =>
   externalAccess.enabled ? externalBrokerAddresses(externalAccess, listBrokerIds({ kafka })) : undefined;
 
 export class KafkaBrokers extends defineComponentClass("KafkaBrokers", (args: KafkaBrokersArgs) => ({
-  place: args,
+  location: args,
   objects: rollingBrokerObjects(args),
   outputs: ({ one }) => ({
     /** The comma-separated `host:port` addresses of all brokers. Clients should use this list. */
@@ -49,10 +49,10 @@ export class KafkaClusterId extends defineComponentClass("KafkaClusterId", (args
   }),
 })) {}
 
-export type { KafkaControllersArgs } from "../../components/brokers/args.ts";
+export type { KafkaControllersArgs } from "../adapters/nodeArgs.ts";
 
 export class KafkaControllers extends defineComponentClass("KafkaControllers", (args: KafkaControllersArgs) => ({
-  place: args,
+  location: args,
   objects: rollingControllerObjects(args),
   outputs: ({ one }) => ({
     /** The underlying StatefulSet, as an escape hatch. */
@@ -63,7 +63,7 @@ export class KafkaControllers extends defineComponentClass("KafkaControllers", (
 export * from "../../components/brokers/metricsObjects.ts";
 
 export class KafkaNodeMetrics extends defineComponentClass("KafkaNodeMetrics", (args: KafkaNodeMetricsArgs) => ({
-  place: args,
+  location: args,
   objects: nodeMetricsObjects(args),
   state: () => ({ names: args.names }),
 })) {}
@@ -71,7 +71,7 @@ export class KafkaNodeMetrics extends defineComponentClass("KafkaNodeMetrics", (
 export * from "../../components/brokers/sidecarObjects.ts";
 
 export class KafkaSidecar extends defineComponentClass("KafkaSidecar", (args: KafkaSidecarArgs) => ({
-  place: args,
+  location: args,
   objects: sidecarObjects(args),
   state: () => ({ configMap: args.name }),
 })) {}
@@ -80,7 +80,7 @@ export * from "../../components/brokers/votersObjects.ts";
 export { votersConfigMapName } from "../../components/shared/statefulSets.ts";
 
 export class KafkaVoters extends defineComponentClass("KafkaVoters", (args: KafkaVotersArgs) => ({
-  place: args,
+  location: args,
   objects: initialVotersConfigMapObjects(args),
   state: () => ({ configMap: args.name }),
 })) {}

@@ -17,7 +17,7 @@ export class KafkaCertificates extends defineComponentClass(
   (args: KafkaCertificatesArgs, name: string) => {
     const { objects, ca, truststore } = nodeCertificateObjectsAndRefs(args, name);
     return {
-      place: args,
+      location: args,
       objects,
       outputs: ({ text }) => ({
         /**

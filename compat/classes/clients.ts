@@ -21,7 +21,7 @@ const qualifiedNames = (
   );
 
 export class KafkaClients extends defineComponentClass("KafkaClients", (args: KafkaClientsArgs) => ({
-  place: { namespace: args.platformNamespace },
+  location: { namespace: args.platformNamespace },
   objects: clientConfigObjects(args),
   outputs: (registered) => ({
     /** The `namespace/name` of the ConfigMap in each client namespace. */

@@ -14,7 +14,7 @@ import { defineComponentClass } from "./base.ts";
 export class KafkaConnect extends defineComponentClass(
   "KafkaConnect",
   (context: ComponentClassArgs<ConnectSettingsView>) => ({
-    place: context,
+    location: context,
     objects: connectObjects(context),
     outputs: () => ({
       /** The URL of the workers' REST API. */
@@ -26,7 +26,7 @@ export class KafkaConnect extends defineComponentClass(
 export * from "../../components/connect/workersObjects.ts";
 
 export class KafkaConnectWorkers extends defineComponentClass("KafkaConnectWorkers", (args: ConnectWorkersArgs) => ({
-  place: args.context,
+  location: args.context,
   objects: connectWorkersObjects(args),
   outputs: () => ({
     /** The URL of the REST API, for pods in the cluster. */

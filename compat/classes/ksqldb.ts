@@ -9,7 +9,7 @@ import { defineComponentClass } from "./base.ts";
 export class KafkaKsqldb extends defineComponentClass(
   "KafkaKsqldb",
   (context: ComponentClassArgs<KsqldbSettingsView>) => ({
-    place: context,
+    location: context,
     objects: ksqldbObjects(context),
     outputs: () => ({
       /** The URL of the REST API, for pods that the network policy admits. */

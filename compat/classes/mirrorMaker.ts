@@ -10,7 +10,7 @@ import { defineComponentClass } from "./base.ts";
 export class KafkaMirrorMaker extends defineComponentClass(
   "KafkaMirrorMaker",
   (context: ComponentClassArgs<MirrorMakerSettingsView>) => ({
-    place: context,
+    location: context,
     objects: mirrorMakerObjects(context),
     outputs: () => ({
       /** The URL of the workers' REST API. */

@@ -15,7 +15,7 @@ import { defineComponentClass } from "./base.ts";
 export class KafkaMonitoring extends defineComponentClass(
   "KafkaMonitoring",
   (context: ComponentClassArgs<MonitoringSettingsView>) => ({
-    place: context,
+    location: context,
     objects: monitoringObjects(context, podsOfPresentSections(context.stack)),
     outputs: () => ({
       /** The in-cluster URL of the exporter's metrics. */

@@ -28,7 +28,7 @@ export class KafkaNetworkPolicies extends defineComponentClass(
   (args: KafkaNetworkPoliciesArgs) => {
     const objects = networkPolicyObjects(args.stack, args.labels);
     return {
-      place: args,
+      location: args,
       objects,
       outputs: () => ({
         /** Names of the policies. */

@@ -12,7 +12,7 @@ import { defineComponentClass } from "./base.ts";
 export * from "../../components/rollout/preflightObjects.ts";
 
 export class KafkaPreflight extends defineComponentClass("KafkaPreflight", (args: LegacyPreflightArgs) => ({
-  place: args,
+  location: args,
   objects: legacyPreflightObjects(args),
   outputs: ({ one }) => ({
     /** The name of the preflight Job that approved the current configuration. */
@@ -23,7 +23,7 @@ export class KafkaPreflight extends defineComponentClass("KafkaPreflight", (args
 export * from "../../components/rollout/renewalsObjects.ts";
 
 export class KafkaRenewals extends defineComponentClass("KafkaRenewals", (args: KafkaRenewalsArgs) => ({
-  place: args,
+  location: args,
   objects: certificateRestartObjects(args),
   outputs: ({ one }) => ({
     /** The name of the CronJob. */
@@ -34,7 +34,7 @@ export class KafkaRenewals extends defineComponentClass("KafkaRenewals", (args: 
 export * from "../../components/rollout/settleObjects.ts";
 
 export class KafkaSettle extends defineComponentClass("KafkaSettle", (args: KafkaSettleArgs) => ({
-  place: args,
+  location: args,
   objects: postRolloutJobObjects(args),
   outputs: ({ one }) => ({
     /** The name of the settle Job that ran for the current configuration. */
@@ -45,7 +45,7 @@ export class KafkaSettle extends defineComponentClass("KafkaSettle", (args: Kafk
 export * from "../../components/rollout/volumesObjects.ts";
 
 export class KafkaVolumes extends defineComponentClass("KafkaVolumes", (args: KafkaVolumesArgs) => ({
-  place: args,
+  location: args,
   objects: volumeExpansionObjects(args),
   outputs: ({ one }) => ({
     /** The name of the Job that expanded the claims to their current size. */

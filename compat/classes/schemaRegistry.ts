@@ -11,7 +11,7 @@ import { defineComponentClass } from "./base.ts";
 export class KafkaSchemaRegistry extends defineComponentClass(
   "KafkaSchemaRegistry",
   (context: ComponentClassArgs<SchemaRegistrySettingsView>) => ({
-    place: context,
+    location: context,
     objects: schemaRegistryObjects(context),
     outputs: ({ resource }) => ({
       /** The URL of the Confluent-compatible API, for pods in the cluster. */
@@ -26,7 +26,7 @@ export class KafkaSchemaRegistry extends defineComponentClass(
 export class KafkaSchemas extends defineComponentClass(
   "KafkaSchemas",
   (context: ComponentClassArgs<SchemaRegistrySettingsView>) => ({
-    place: context,
+    location: context,
     objects: schemasJobObjects(context),
     outputs: ({ one }) => ({
       /** The Job that registered the current schemas. */

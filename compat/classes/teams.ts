@@ -12,14 +12,14 @@ import { defineComponentClass } from "./base.ts";
 export * from "../../components/teams/cataloguesObjects.ts";
 
 export class KafkaCatalogues extends defineComponentClass("KafkaCatalogues", (args: KafkaCataloguesArgs) => ({
-  place: args,
+  location: args,
   objects: topicCatalogueObjects(args),
 })) {}
 
 export class KafkaTeamRequests extends defineComponentClass(
   "KafkaTeamRequests",
   (context: ComponentClassArgs<TeamRequestsSettingsView>) => ({
-    place: context,
+    location: context,
     objects: teamRequestServerObjects(context),
   }),
 ) {}

@@ -7,7 +7,7 @@ import { defineComponentClass } from "./base.ts";
 export class KafkaTopics extends defineComponentClass("KafkaTopics", (args: KafkaTopicsArgs) => {
   const { objects, files, digest } = topicsObjects(args);
   return {
-    place: args,
+    location: args,
     objects,
     outputs: ({ one }) => ({
       /** The name of the Job that applied the current topic list. */

@@ -7,7 +7,7 @@ import type { UiSettingsView } from "../../components/ui/settings.ts";
 import { defineComponentClass } from "./base.ts";
 
 export class KafkaUi extends defineComponentClass("KafkaUi", (context: ComponentClassArgs<UiSettingsView>) => ({
-  place: context,
+  location: context,
   objects: uiObjects(context),
   outputs: () => ({
     /** The UI's URL, for pods that the network policy admits. */

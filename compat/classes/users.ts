@@ -4,8 +4,12 @@
  */
 
 import type * as pulumi from "@pulumi/pulumi";
-import type * as described from "../../components/users/objects.ts";
-import { type KafkaUsersArgs, kafkaUsersObjects } from "../../components/users/objects.ts";
+import {
+  type KafkaUsersArgs,
+  kafkaUsersObjects,
+  type LoginPasswordSpec,
+  type UserLoginSpec,
+} from "../../components/users/objects.ts";
 import { type PlatformLoginsArgs, platformLoginsObjects } from "../../components/users/platformLoginsObjects.ts";
 import { platformSecretNames } from "../../kafka/access/secrets.ts";
 import { defineComponentClass } from "./base.ts";
@@ -17,7 +21,7 @@ export class KafkaPlatformLogins extends defineComponentClass(
   (args: PlatformLoginsArgs, name: string) => {
     const { objects, users } = platformLoginsObjects(args, name);
     return {
-      place: args,
+      location: args,
       objects,
       outputs: ({ text }) => ({
         /** The SCRAM users, each with its valid logins, newest first. */
@@ -36,22 +40,22 @@ export class KafkaPlatformLogins extends defineComponentClass(
 export * from "../../components/users/objects.ts";
 
 /** A login name and its password. */
-export interface LoginPassword extends described.LoginPasswordSpec {
+export interface LoginPassword extends LoginPasswordSpec {
   readonly password: pulumi.Output<string>;
 }
-export interface UserLogin extends described.UserLoginSpec {
+export interface UserLogin extends UserLoginSpec {
   readonly password?: LoginPassword | undefined;
 }
 
 export class KafkaUsers extends defineComponentClass("KafkaUsers", (args: KafkaUsersArgs, name: string) => {
-  const { objects, sources, subject, logins } = kafkaUsersObjects(args, name);
+  const { objects, sources, subject: changeMarker, logins } = kafkaUsersObjects(args, name);
   return {
-    place: args,
+    location: args,
     objects,
     outputs: ({ text }) => ({
       sources,
       /** A plain value that changes whenever the users or the generations of their passwords change. */
-      subject,
+      subject: changeMarker,
       /** The login of each present user, with its newest password. */
       logins: logins.map(
         ({ password, ...login }): UserLogin => ({

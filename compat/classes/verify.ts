@@ -5,7 +5,7 @@ import { type KafkaVerifyArgs, verifyObjects } from "../../components/verify/obj
 import { defineComponentClass } from "./base.ts";
 
 export class KafkaVerify extends defineComponentClass("KafkaVerify", (args: KafkaVerifyArgs) => ({
-  place: args,
+  location: args,
   objects: verifyObjects(args),
   outputs: ({ one }) => ({
     /** The name of the Job that verified the current configuration. */

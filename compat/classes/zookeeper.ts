@@ -9,7 +9,7 @@ import { defineComponentClass } from "./base.ts";
 export type { ZooKeeperEnsembleArgs } from "../../components/zookeeper/args.ts";
 
 export class ZooKeeperEnsemble extends defineComponentClass("ZooKeeperEnsemble", (args: ZooKeeperEnsembleArgs) => ({
-  place: args,
+  location: args,
   objects: rollingZooKeeperObjects(args),
   outputs: ({ one }) => ({
     /** The value of `zookeeper.connect`, which is the `host:port` of every member followed by the chroot path. */
@@ -22,7 +22,7 @@ export class ZooKeeperEnsemble extends defineComponentClass("ZooKeeperEnsemble",
 export * from "../../components/zookeeper/migrationObjects.ts";
 
 export class KafkaMigrationStep extends defineComponentClass("KafkaMigrationStep", (args: KafkaMigrationStepArgs) => ({
-  place: args,
+  location: args,
   objects: kraftMigrationObjects(args),
   outputs: ({ one }) => ({
     /** Name of the Job. */

@@ -16,27 +16,28 @@ import { SKIP_AWAIT_ANNOTATION, serviceAccountObject } from "../shared/commonObj
 import { platformPodSelector } from "../shared/labels.ts";
 import { loggingJars } from "../shared/logging.ts";
 import { type KubernetesObjectSpec, objectIds, type PlatformObject } from "../shared/objects.ts";
+import type { PodNamespaceArgs } from "../shared/podAccount.ts";
 import { nodeSetAnnotations, statefulSetResourceOptions } from "../shared/statefulSets.ts";
-import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import { bootstrapServiceSpec, brokerServiceSpec, headlessServiceSpec } from "./nodeServices.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
+import type { BrokerNodeSetInput, NodeSetInput } from "./nodeSetInput.ts";
 import { brokerPoolNodeSetArgs } from "./poolOverrides.ts";
 import { controllerNodeSetArgs } from "./roles.ts";
 import { kafkaStatefulSetSpec, nodeConfigFiles } from "./statefulSet.ts";
 import { tokenValidatorJarData } from "./tokenKeys.ts";
 import { zoneRbacObjects } from "./zone.ts";
 
-/** The arguments that are known before a deployment starts, from which the objects are built. */
-export type NodeArgsWithoutDeployedValues<Args> = Omit<Args, "namespace" | "clusterId">;
-
-type NodeSetOptions = Pick<KafkaControllersArgs, "imagePullSecrets" | "deletionProtection">;
+interface NodeSetOptions extends Pick<PodNamespaceArgs, "imagePullSecrets"> {
+  /** Protects the StatefulSets from being deleted or replaced. */
+  readonly deletionProtection: boolean;
+}
 
 /**
  * Returns the objects for the brokers of all pools, or for combined nodes that are both brokers and voters.
  * @param change a number stands for the number of brokers before a scale-down
  */
 export function brokerObjects(
-  args: NodeArgsWithoutDeployedValues<KafkaBrokersArgs>,
+  args: BrokerNodeSetInput & NodeSetOptions,
   change: RemovedBrokers | number = {},
 ): PlatformObject[] {
   const { cluster, labels } = args;
@@ -62,7 +63,7 @@ export function brokerObjects(
 }
 
 function brokerServiceObjects(
-  cluster: KafkaBrokersArgs["cluster"],
+  cluster: BrokerNodeSetInput["cluster"],
   { labels, selector, listeners }: KafkaNodeSetArgs,
   removed: RemovedBrokers,
 ): PlatformObject[] {
@@ -91,7 +92,7 @@ function brokerServiceObjects(
 }
 
 /** Returns the objects for the dedicated controllers. */
-export const controllerObjects = (args: NodeArgsWithoutDeployedValues<KafkaControllersArgs>): PlatformObject[] =>
+export const controllerObjects = (args: NodeSetInput & NodeSetOptions): PlatformObject[] =>
   nodeSetObjects(controllerNodeSetArgs(args), args);
 
 /** Returns the objects of a StatefulSet that shares none of them with another. */

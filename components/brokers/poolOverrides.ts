@@ -4,7 +4,8 @@ import { hasPools, POOL_LABEL } from "../../kafka/brokers/ids.ts";
 import { type BrokerPool, listBrokerPools } from "../../kafka/brokers/pools.ts";
 import { containerResources, type SchedulingSettings } from "../shared/pod.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
-import { type BrokerNodeSetInput, brokerNodeSetArgs } from "./roles.ts";
+import type { BrokerNodeSetInput } from "./nodeSetInput.ts";
+import { brokerNodeSetArgs } from "./roles.ts";
 
 /** Returns the default pool, followed by the other pools in the order of their ids. */
 export function brokerPoolNodeSetArgs(args: BrokerNodeSetInput): [KafkaNodeSetArgs, ...KafkaNodeSetArgs[]] {

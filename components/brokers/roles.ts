@@ -12,12 +12,11 @@ import { tokenKeySources } from "../../kafka/security/tokens.ts";
 import { listClientTrustStores } from "../certificates/clientCas.ts";
 import { nodeCertificateRefs } from "../certificates/objects.ts";
 import { externalBrokerPort } from "../externalAccess/listener.ts";
-import { appSelector, type Labels } from "../shared/labels.ts";
+import { appSelector } from "../shared/labels.ts";
 import { zoneLimitFor } from "../shared/scheduling/zoneLimit.ts";
 import { votersConfigMapName } from "../shared/statefulSets.ts";
 import { tieredStoragePodParts } from "../tieredStorage/pods.ts";
 import { zookeeperConnection } from "../zookeeper/zookeeperConnection.ts";
-import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import type { KafkaClusterSpec } from "./cluster.ts";
 import { adminConfigFiles } from "./config/adminProperties.ts";
 import {
@@ -28,20 +27,12 @@ import {
 } from "./config/serverProperties.ts";
 import { nodeMetricsConfig } from "./metricsObjects.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
+import type { BrokerNodeSetInput, NodeSetInput } from "./nodeSetInput.ts";
 
 /** A controller stops within seconds once it is allowed to. Half of this time is for waiting at the stop gate. */
 const CONTROLLER_GRACE_MS = 120_000;
 /** Controllers store only metadata, so they have no topic logs to recover. */
 const CONTROLLER_STARTUP_MS = 300_000;
-
-type NodeSetInput<Args> = Pick<
-  Args,
-  Extract<keyof Args, "cluster" | "firstVoters" | "resources" | "scheduling" | "sidecar" | "zoneReader">
-> & {
-  readonly labels: Labels;
-};
-
-export type BrokerNodeSetInput = NodeSetInput<KafkaBrokersArgs>;
 
 /** Returns the StatefulSet arguments for the default pool of brokers, or for combined nodes. */
 export function brokerNodeSetArgs(args: BrokerNodeSetInput): KafkaNodeSetArgs {
@@ -91,7 +82,7 @@ export function brokerNodeSetArgs(args: BrokerNodeSetInput): KafkaNodeSetArgs {
 }
 
 /** Returns the StatefulSet arguments for the dedicated controllers. */
-export function controllerNodeSetArgs(args: NodeSetInput<KafkaControllersArgs>): KafkaNodeSetArgs {
+export function controllerNodeSetArgs(args: NodeSetInput): KafkaNodeSetArgs {
   const { kafka, controllers, names } = args.cluster;
   return {
     name: names.controllers,
@@ -130,10 +121,7 @@ export function controllerNodeSetArgs(args: NodeSetInput<KafkaControllersArgs>):
   };
 }
 
-function initialVoters({
-  cluster,
-  firstVoters: ids,
-}: Pick<KafkaControllersArgs, "cluster" | "firstVoters">): QuorumVoter[] | undefined {
+function initialVoters({ cluster, firstVoters: ids }: NodeSetInput): QuorumVoter[] | undefined {
   if (!isDynamicQuorum(cluster)) return undefined;
   return listQuorumVoters(cluster).filter(({ id }) => ids === undefined || ids.includes(id));
 }

@@ -17,7 +17,8 @@ import {
 } from "../shared/jobs/rebalance.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import type { PolicyRule } from "./accountObjects.ts";
-import { type PostRolloutInput, postRolloutCommand } from "./job/index.ts";
+import { postRolloutCommand } from "./job/index.ts";
+import type { PostRolloutInput } from "./job/inputs.ts";
 import { ROLLOUT_ACCOUNT } from "./names.ts";
 
 export interface KafkaSettleArgs {

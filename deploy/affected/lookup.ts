@@ -39,16 +39,5 @@ export function brokerClientOptions({
 export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
 
-/** Rounds down to the largest unit, for example `3 hours`. */
-export function formatAge(ms: number): string {
-  const units = [
-    ["day", 86_400_000],
-    ["hour", 3_600_000],
-    ["minute", 60_000],
-  ] as const;
-  const [unit, size] = units.find(([, length]) => ms >= length) ?? ["second", 1000];
-  return formatCount(Math.max(0, Math.floor(ms / size)), unit);
-}
-
 /** Ends a message with one full stop. */
 export const asSentence = (message: string): string => `${message.replace(/\.$/, "")}.`;

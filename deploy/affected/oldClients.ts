@@ -3,7 +3,9 @@
  * the brokers' logs show who they are if request logging has been on. A preview never switches that logging on, because
  * it may run unattended and be killed, and a busy old client would then fill the logs until the broker restarts.
  */
+
 import type { V1Pod } from "@kubernetes/client-node";
+import { formatAge } from "../../kafka/values/elapsedTime.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { describeApiError } from "../../stacks/apiServer/retry.ts";
 import { listPodsByApp } from "../cluster/cluster.ts";
@@ -14,7 +16,6 @@ import {
   asSentence,
   brokerTimeoutMs,
   type FoundClients,
-  formatAge,
   formatCount,
   type LookupContext,
   type LookupResult,

@@ -5,8 +5,8 @@
 
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { KAFKA_4_REQUEST_LIMITS } from "../../kafka/catalogue/removedRequests.ts";
+import { formatAge } from "../../kafka/values/elapsedTime.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
-import { formatAge } from "./lookup.ts";
 import type { OwnerLookup } from "./owners.ts";
 import type { AffectedClient } from "./result.ts";
 

@@ -1,5 +1,7 @@
 /** Identifies the clients that Kafka 4 would disconnect, by switching the brokers' request log on for a short time. */
+
 import type { V1Pod } from "@kubernetes/client-node";
+import { formatElapsed } from "../../kafka/values/elapsedTime.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import { listPodsByApp } from "../cluster/cluster.ts";
 import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
@@ -7,7 +9,6 @@ import { explainForbidden } from "../cluster/direct/permissions.ts";
 import { readPodAddresses } from "../cluster/podAddresses.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import type { EngineOptions } from "../engine/engine.ts";
-import { formatAge } from "./lookup.ts";
 import { createOwnerLookup } from "./owners.ts";
 import { describeOldClients, parseOldRequests } from "./requestLog.ts";
 import { logOldRequests } from "./requestLogger.ts";
@@ -67,7 +68,10 @@ export async function watchOldClients(stack: string, options: WatchOldClientsOpt
   const title = "Kafka 4 disconnects very old clients";
   return {
     changes: [{ kind: "upgrade", subject: "4", title, clients, isComplete: problems.length === 0 }],
-    notes: [...problems, `Requests were watched for ${formatAge(watchedMs)}. A client that was idle cannot be seen.`],
+    notes: [
+      ...problems,
+      `Requests were watched for ${formatElapsed(watchedMs / 1000)}. A client that was idle cannot be seen.`,
+    ],
     checkedAt: new Date(begin).toISOString(),
     seconds: Math.round((Date.now() - begin) / 100) / 10,
   };

@@ -100,10 +100,10 @@ export async function stopBalanceJobs(target: BalanceJobLocation): Promise<strin
 
 async function streamBalanceJob(
   { say }: BalanceJobLocation,
-  run: (watch: { heard: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
+  run: (watch: { onLog: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
 ): Promise<BalanceReport> {
   const printNewLines = createLineForwarder(say);
-  const result = await run({ heard: printNewLines, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
+  const result = await run({ onLog: printNewLines, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
     const { cause } = error as Error;
     if (cause instanceof ApiException && cause.code === 404) return undefined;
     throw error;

@@ -41,7 +41,7 @@ export interface JobWatchOptions {
   /** Receives a message when the API server does not respond during the wait. */
   readonly say?: ((text: string) => void) | undefined;
   /** Is called repeatedly with the pod's log so far. */
-  readonly heard?: ((log: string) => void) | undefined;
+  readonly onLog?: ((log: string) => void) | undefined;
   /** Receives the scheduler's reason while it finds no Kubernetes node for the pod, whenever that reason changes. */
   readonly onUnscheduled?: ((reason: string) => void) | undefined;
 }
@@ -287,9 +287,9 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
         const end = tooLong ? `\nstopped after ${formatDuration(seconds * 1000)}, which is the Job's time limit` : "";
         return { succeeded: phase === "Succeeded", log: `${podLog}${end}`, exitCode, tooLong };
       }
-      if (run.heard && items[0] && phase === "Running") {
+      if (run.onLog && items[0] && phase === "Running") {
         const { text, problem } = await readLog(items[0]);
-        if (problem === undefined) run.heard(text);
+        if (problem === undefined) run.onLog(text);
       }
       await sleep(POLL_MS);
     }

@@ -129,8 +129,8 @@ export function createVolumeReplacementClient(
     async run(input) {
       const { running, ...job } = await prepareJob(input);
       // A failure is reported by the error that is thrown below.
-      const heard = createLineForwarder(say, (line) => !line.startsWith("failed: "));
-      const watch = { ...job, say, heard, tailLines: FULL_LOG_LINES };
+      const onLog = createLineForwarder(say, (line) => !line.startsWith("failed: "));
+      const watch = { ...job, say, onLog, tailLines: FULL_LOG_LINES };
       if (running === undefined) {
         // Removes permissions left by a command that exited before its Job. This is safe because no Job is replacing
         // volumes at this point.
@@ -141,7 +141,7 @@ export function createVolumeReplacementClient(
         ? runOneOffJob(access, { ...watch, remove: input.action === "check" })
         : waitForJobResult(access, { ...watch, job: running }));
       await revoke(job.name);
-      if (splitJobLog(result.log).report !== undefined) heard(result.log);
+      if (splitJobLog(result.log).report !== undefined) onLog(result.log);
       return parseJobReport(result) as VolumeReplacementReport;
     },
     async hasClass(name) {

@@ -1,5 +1,5 @@
 /**
- * The checks of `deploy verify` that query the API server. They run in the CLI, because the verification pod has no
+ * The checks of `verify` that query the API server. They run in the CLI, because the verification pod has no
  * ServiceAccount token.
  */
 

@@ -189,7 +189,7 @@ function runChecks(
   pod.terminationGracePeriodSeconds = 1;
   const isBrief = patience === WITH_UNREADY_SERVERS;
   onProgress?.(isBrief ? `Checking what still works, for up to ${seconds} s…` : "Running the checks in a Job…");
-  const heard = onProgress && !isBrief ? createWaitReporter(onProgress) : undefined;
+  const onLog = onProgress && !isBrief ? createWaitReporter(onProgress) : undefined;
   return runOneOffJob(access, {
     namespace,
     name: "verify",
@@ -198,7 +198,7 @@ function runChecks(
     seconds,
     schedulingSeconds,
     tailLines: FULL_LOG_LINES,
-    heard,
+    onLog,
   });
 }
 

@@ -136,7 +136,7 @@ function findProblem(
   }
   const namesake = occupants.counterparts?.find(({ stored }) => deleted.includes(stored));
   if (namesake) {
-    const remedy = `${SELECT_CLUSTER}; if that cluster is lost, see "If the platform is gone" in docs/choosing-the-cluster.md`;
+    const remedy = `${SELECT_CLUSTER}; if that cluster is lost, see "If the platform is gone" in docs/commands.md`;
     return {
       ...wrongClusterError(footprint, `a Namespace ${namesake.stored.name} with another uid`, remedy),
       message: `Namespace ${namesake.stored.name} would be deleted, but it is not the namespace that this stack created.`,
@@ -162,6 +162,6 @@ const notIdentifiedError = (reason: string, hasAnswered: boolean): RefusedProble
   found: `no way to identify the cluster (${reason})`,
   expected: "an answer from the API server",
   remedy: hasAnswered
-    ? 'check the kubeconfig, its context and your permission to list StatefulSets; if the cluster was deleted, discard the state as in "If the platform is gone" in docs/choosing-the-cluster.md'
+    ? 'check the kubeconfig, its context and your permission to list StatefulSets; if the cluster was deleted, discard the state as in "If the platform is gone" in docs/commands.md'
     : "check the kubeconfig and its context; if the cluster was deleted, export PULUMI_K8S_DELETE_UNREACHABLE=true",
 });

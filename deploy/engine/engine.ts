@@ -23,7 +23,7 @@ export interface EngineOptions {
   /** A stack file to use instead of Pulumi.<stack>.yaml. The engine writes its encryption salt to this file. */
   readonly configFile?: string;
   /**
-   * The flags that select the same stack in `npm run deploy`, such as `--local`. Error messages include them in
+   * The flags that select the same stack on the command line, such as `--local`. Error messages include them in
    * suggested commands.
    */
   readonly target?: string;

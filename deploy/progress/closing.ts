@@ -1,10 +1,12 @@
 /** Formats the last lines of a deployment and of a deletion. */
+
 import { isJsonObject } from "../../components/shared/settings/path.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
+import { formatElapsed } from "../../kafka/values/elapsedTime.ts";
 import { type Colors, NO_COLORS } from "../colors.ts";
 import type { OperationResult, UpResult } from "../engine/results.ts";
 import { findUndoneChanges } from "../plan/manualChanges.ts";
-import { formatElapsed, formatStepObject, kindOfStep } from "./stepWords.ts";
+import { formatStepObject, kindOfStep } from "./stepWords.ts";
 
 function formatOutdatedPods(result: UpResult, flags: string): string[] {
   const sets = result.steps.filter((step) => findUndoneChanges(result, step).some(({ keepsPods }) => keepsPods));

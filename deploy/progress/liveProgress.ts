@@ -2,6 +2,7 @@
  * Displays a running operation as the platform's steps. Each finished step gets one line. A terminal also shows the
  * running steps, updated in place, and a log shows them whenever it has been silent for a while.
  */
+import { formatElapsed } from "../../kafka/values/elapsedTime.ts";
 import { type Colors, NO_COLORS } from "../colors.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
 import { parseJobFailure } from "../engine/reports/jobFailure.ts";
@@ -10,7 +11,7 @@ import type { StepDurationCache } from "../engine/stepTimes.ts";
 import { formatDeployEvent } from "./eventText.ts";
 import { RunningStep } from "./runningStep.ts";
 import { createScreen, type ProgressStream } from "./screen.ts";
-import { describeStep, formatElapsed, formatStepObject, isNodeSetStep, type StepWords } from "./stepWords.ts";
+import { describeStep, formatStepObject, isNodeSetStep, type StepWords } from "./stepWords.ts";
 
 export interface ProgressOptions {
   /** Also prints every resource and every message of Pulumi and its providers. */

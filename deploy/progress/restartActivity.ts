@@ -1,5 +1,6 @@
 /** Works out how far the restart Job of a deployment has come, from its log and from the revisions of the pods. */
-import { type RestartOutdatedInput, restartOutdatedCommand } from "../../components/rollout/job/index.ts";
+import { restartOutdatedCommand } from "../../components/rollout/job/index.ts";
+import type { RestartOutdatedInput } from "../../components/rollout/job/inputs.ts";
 import type { DeployedNodeSet } from "../../components/rollout/job/restart/outdated.ts";
 import { isPodOutdated } from "../../components/rollout/job/restart/revision.ts";
 import { pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";

@@ -145,12 +145,3 @@ export function describeStep(step: Step, nodeSets: readonly Step[] = []): StepWo
   }
   return { running: `${kind === "Certificate" && change !== "delete" ? "Issuing" : OBJECT_VERBS[change]} ${object}` };
 }
-
-/** Formats a duration as `37 s`, `2 min 5 s`, `12 min` or `1 h 5 min`. */
-export function formatElapsed(seconds: number): string {
-  const whole = Math.round(seconds);
-  if (whole < 100) return `${whole} s`;
-  if (whole < 300) return `${Math.floor(whole / 60)} min${whole % 60 === 0 ? "" : ` ${whole % 60} s`}`;
-  const minutes = Math.round(whole / 60);
-  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
-}

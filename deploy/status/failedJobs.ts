@@ -8,12 +8,12 @@ import type { V1CronJob, V1Job, V1JobCondition, V1Pod } from "@kubernetes/client
 import { CERTIFICATE_DELIVERY_NAME } from "../../components/clientCertificates/deliveries.ts";
 import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { driftCronJobName } from "../../components/topics/names.ts";
+import { formatAge } from "../../kafka/values/elapsedTime.ts";
 import { redactLikelySecrets } from "../../kafka/values/redaction.ts";
 import { listInitStatuses } from "../cluster/logs/agentContainer.ts";
 import { describeExit, lastExitOf } from "../cluster/logs/containerExit.ts";
 import type { StatusContext } from "./context.ts";
 import type { Deployment } from "./deployed.ts";
-import { formatInterval } from "./format.ts";
 import type { StatusFinding } from "./report.ts";
 import type { Workloads } from "./workloads.ts";
 
@@ -35,8 +35,7 @@ const findCondition = ({ status }: V1Job, types: readonly string[]): V1JobCondit
 const endTime = (job: V1Job, result: readonly string[]): number =>
   findCondition(job, result)?.lastTransitionTime?.getTime() ?? 0;
 const lastSuccessTime = (jobs: readonly V1Job[]): number => Math.max(0, ...jobs.map((job) => endTime(job, SUCCEEDED)));
-const formatAge = (time: number): string =>
-  `${formatInterval(new Date(time).toISOString(), new Date().toISOString())} ago`;
+const formatAgo = (time: number): string => `${formatAge(Date.now() - time)} ago`;
 
 /** Returns the newest failure first. */
 const failuresAfter = (time: number, jobs: readonly V1Job[]): V1Job[] =>
@@ -78,7 +77,7 @@ function checkDeploymentJob(
   const isReplacedByUp = last.metadata?.annotations?.["pulumi.com/replaceUnready"] === "true";
   return [
     {
-      message: `Job ${nameOf(last)} failed ${formatAge(endTime(last, FAILED))}.`,
+      message: `Job ${nameOf(last)} failed ${formatAgo(endTime(last, FAILED))}.`,
       output: readFailureMessage(last, pods, context),
       detail: "Fix the cause, and then run:",
       command: isReplacedByUp ? up : `${deleteCommand(failures, context)} && ${up}`,
@@ -109,7 +108,7 @@ function checkCronJob(
   if (last)
     return [
       {
-        message: `The last run of CronJob ${name} failed ${formatAge(endTime(last, FAILED))} (Job ${nameOf(last)}).`,
+        message: `The last run of CronJob ${name} failed ${formatAgo(endTime(last, FAILED))} (Job ${nameOf(last)}).`,
         output: readFailureMessage(last, pods, context),
         detail: isScheduled
           ? "Fix the cause, and then wait for the next run or start a run now:"
@@ -120,7 +119,7 @@ function checkCronJob(
   if (!isScheduled || lastEndedRunStart(cronJob) <= succeededAt) return [];
   return [
     {
-      message: `The last run of CronJob ${name}, which started ${formatAge(lastEndedRunStart(cronJob))}, did not succeed.`,
+      message: `The last run of CronJob ${name}, which started ${formatAgo(lastEndedRunStart(cronJob))}, did not succeed.`,
       detail: "Its Job was deleted or could not be read. Wait for the next run, or start a run now:",
       command: runAgain,
     },

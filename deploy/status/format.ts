@@ -1,9 +1,11 @@
 /** Formats the status for the terminal. The verdict comes last, so that it stays visible below a long table. */
+
 import { describeRepair } from "../../components/repair/job/report.ts";
 import { wrap } from "../../components/shared/settings/problem.ts";
+import { formatAge } from "../../kafka/values/elapsedTime.ts";
 import { sum } from "../../kafka/values/lists.ts";
 import { alignTableRows, pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";
-import { DAY_MS, formatBytes, HOUR_MS, MINUTE_MS, SECOND_MS } from "../../kafka/values/units.ts";
+import { DAY_MS, formatBytes } from "../../kafka/values/units.ts";
 import { type Colors, NO_COLORS } from "../colors.ts";
 import type {
   BackupStatus,
@@ -262,16 +264,7 @@ const formatBackup = ({ lastSuccessAt }: BackupStatus, now: string): string =>
   lastSuccessAt === null ? "no scheduled run has succeeded yet" : `${formatInterval(lastSuccessAt, now)} ago`;
 
 /** Formats the time between two dates in one unit, such as `45s` or `12d`. */
-export function formatInterval(from: string, to: string): string {
-  const ms = Math.max(0, Date.parse(to) - Date.parse(from));
-  const units = [
-    [DAY_MS, "d"],
-    [HOUR_MS, "h"],
-    [MINUTE_MS, "m"],
-  ] as const;
-  const [size, unit] = units.find(([length]) => ms >= 2 * length) ?? [SECOND_MS, "s"];
-  return `${Math.floor(ms / size)}${unit}`;
-}
+export const formatInterval = (from: string, to: string): string => formatAge(Date.parse(to) - Date.parse(from));
 
 const formatCount = (count: number): string => count.toLocaleString("en-US");
 

@@ -1,22 +1,12 @@
 /** Finds out why the pod of a broker, controller or ZooKeeper member is not ready. */
+
 import type { V1ContainerStatus, V1Node, V1Pod } from "@kubernetes/client-node";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
+import { SERVER_CONTAINERS } from "../../components/rollout/job/restart/nodePod.ts";
 import { RESTART_RUNBOOK } from "../../components/rollout/job/restart/runbook.ts";
-import {
-  imagePullRemedy,
-  imageSettingPath,
-  isContainerFailing,
-  isCrashLooping,
-  isImagePullFailing,
-  ranOutOfMemory,
-  SETTINGS_SECTION_BY_APP,
-} from "../../components/shared/runtime/containerState.ts";
-import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
-import { memoryRemedy } from "../cluster/diagnosis/failingContainers.ts";
+import { diagnoseContainer, diagnoseScheduling, diagnoseStartup } from "../cluster/diagnosis/podProblems.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
 import { describeExit, lastExitOf, readCrashCause } from "../cluster/logs/containerExit.ts";
-import { readWaitReason } from "../cluster/logs/containerLog.ts";
-import { findRemediesForError } from "../engine/remedies.ts";
 import type { StatusContext } from "./context.ts";
 import type { NodeStatus } from "./report.ts";
 
@@ -56,8 +46,7 @@ export async function diagnoseUnreadyPod(
   };
   const inits = status?.initContainerStatuses ?? [];
   const containers = [...inits, ...(status?.containerStatuses ?? [])];
-  const server = containers.find((container) => ["kafka", "zookeeper"].includes(container.name));
-  const app = metadata?.labels?.["app"] ?? "";
+  const server = containers.find((container) => SERVER_CONTAINERS.includes(container.name));
   const hasSidecar = containers.some((container) => container.name === "sidecar");
 
   if (node?.status?.conditions?.some(({ type, status: isReady }) => type === "Ready" && isReady !== "True"))
@@ -67,29 +56,21 @@ export async function diagnoseUnreadyPod(
     );
   if (metadata?.deletionTimestamp)
     return diagnosis("stopping", "the pod is shutting down", logs(hasSidecar ? "sidecar" : "zookeeper"));
-  const scheduled = status?.conditions?.find(({ type }) => type === "PodScheduled");
-  if (scheduled?.status === "False") {
-    // The sentences after the first are about claims and preemption.
-    const [why = ""] = (scheduled.message ?? "").split(/\.(?:\s|$)/);
-    const pool = metadata?.labels?.[POOL_LABEL];
-    const section = pool === undefined ? SETTINGS_SECTION_BY_APP[app] : `kafka.pools.${pool}`;
-    const remedy = findRemediesForError(`${why}.`, section).join(" ") || SEE_RUNBOOK;
-    return withRemedy(diagnosis("pending", `the pod cannot be scheduled (${why})`), remedy);
-  }
+  const unscheduled = diagnoseScheduling(pod);
+  if (unscheduled)
+    return withRemedy(
+      diagnosis("pending", `the pod cannot be scheduled (${unscheduled.reason})`),
+      unscheduled.remedies.join(" ") || SEE_RUNBOOK,
+    );
   for (const container of containers) {
     const subject = `container ${container.name}`;
-    if (isImagePullFailing(container))
-      return withRemedy(
-        diagnosis("no image", `the image ${container.image} cannot be pulled`),
-        imagePullRemedy(imageSettingPath(app, container.name)),
-      );
-    if (ranOutOfMemory(container)) {
-      const remedy = memoryRemedy(SETTINGS_SECTION_BY_APP[app], container.name);
-      return diagnosis("out of memory", `${subject} ran out of memory`, undefined, `${remedy}.`);
-    }
-    // The restart count also includes old restarts, so one crash after a long run is not a loop.
-    if (isCrashLooping(container) && isContainerFailing(container))
-      return withRemedy(await diagnoseExit("crashing", `${subject} keeps crashing`, container), CORRECT_SETTING);
+    const problem = diagnoseContainer(pod, container);
+    if (problem?.kind === "no image")
+      return withRemedy(diagnosis(problem.kind, `the image ${container.image} cannot be pulled`), problem.remedy);
+    if (problem?.kind === "out of memory")
+      return diagnosis(problem.kind, `${subject} ran out of memory`, undefined, problem.remedy);
+    if (problem)
+      return withRemedy(await diagnoseExit(problem.kind, `${subject} keeps crashing`, container), CORRECT_SETTING);
     const waiting = container.state?.waiting;
     if (waiting?.reason?.endsWith("Error"))
       return withRemedy(
@@ -97,9 +78,9 @@ export async function diagnoseUnreadyPod(
         CORRECT_SETTING,
       );
   }
-  const preparing = [...inits, server].find((container) => container?.state?.running && !container.started);
-  const wait = preparing && (await readWaitReason(core, { ...place, container: preparing.name }))?.replace(/\.$/, "");
-  if (preparing && wait !== undefined) return diagnosis("waiting", `the server ${wait}`, logs(preparing.name));
+  const preparing = await diagnoseStartup(core, pod, context.namespace);
+  if (preparing?.waitReason !== undefined)
+    return diagnosis("waiting", `the server ${preparing.waitReason.replace(/\.$/, "")}`, logs(preparing.name));
   for (const container of containers.filter(({ started }) => !started)) {
     const exit = lastExitOf(container);
     // An init container that has succeeded is not restarted.

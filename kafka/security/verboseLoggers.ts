@@ -29,6 +29,8 @@ const WORKER_LEAKS: readonly LeakingLogger[] = [
   { name: "org.apache.kafka.connect.runtime.rest.RestClient", safeLevel: "debug", prints: CONNECTOR_CONFIGS },
 ];
 
+export const LEAKING_LOGGERS: readonly LeakingLogger[] = [...NODE_LEAKS, ...WORKER_LEAKS];
+
 /** The packages whose loggers were checked for the lists above. */
 const KAFKA_PACKAGES = ["kafka", "org.apache.kafka", NOISY_LOGGERS.state];
 

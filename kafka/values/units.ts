@@ -3,8 +3,8 @@
  * as written. They are only converted to bytes when a rule or formula needs a number.
  */
 
-const BINARY_SUFFIXES: Record<string, number> = { Ki: 2 ** 10, Mi: 2 ** 20, Gi: 2 ** 30, Ti: 2 ** 40, Pi: 2 ** 50 };
-const DECIMAL_SUFFIXES: Record<string, number> = { k: 1e3, M: 1e6, G: 1e9, T: 1e12, P: 1e15 };
+import { parseQuantity } from "./quantity.ts";
+
 export const MIB = 2 ** 20;
 export const [SECOND_MS, MINUTE_MS, HOUR_MS, DAY_MS] = [1000, 60_000, 3_600_000, 86_400_000];
 const DURATION_UNITS: Record<string, number> = {
@@ -28,12 +28,10 @@ export const HEAP_SIZE_PATTERN = /^(\d+)([kmgKMG])$/;
 /** Matches a duration, which is an integer followed by ms, s, m, h, d or w. */
 export const DURATION_PATTERN = /^(\d+)(ms|s|m|h|d|w)$/;
 
-/** Converts a Kubernetes quantity such as `500Gi` to bytes, rounding up. Returns `undefined` if the text is invalid. */
+/** Converts a size in a stack file, such as `500Gi`, to bytes, rounding up. Returns `undefined` if the text is invalid. */
 export function parseQuantityBytes(text: string): number | undefined {
-  const match = QUANTITY_PATTERN.exec(text);
-  if (!match?.[1]) return undefined;
-  const suffix = match[2] ?? "";
-  return Math.ceil(Number(match[1]) * (BINARY_SUFFIXES[suffix] ?? DECIMAL_SUFFIXES[suffix] ?? 1));
+  const bytes = QUANTITY_PATTERN.test(text) ? parseQuantity(text) : undefined;
+  return bytes === undefined ? undefined : Math.ceil(bytes);
 }
 
 /**
@@ -46,10 +44,9 @@ export function parseHeapBytes(text: string): number | undefined {
   return Number(match[1]) * { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 }[match[2].toLowerCase() as "k" | "m" | "g"];
 }
 
-/** Converts a Kubernetes CPU quantity such as `500m` to cores. Returns `undefined` if the text is invalid. */
+/** Converts a CPU quantity in a stack file, such as `500m`, to cores. Returns `undefined` if the text is invalid. */
 export function parseCpuCores(text: string): number | undefined {
-  if (!CPU_QUANTITY_PATTERN.test(text)) return undefined;
-  return text.endsWith("m") ? Number(text.slice(0, -1)) / 1000 : Number(text);
+  return CPU_QUANTITY_PATTERN.test(text) ? parseQuantity(text) : undefined;
 }
 
 /** Converts a duration such as `7d` to milliseconds. Returns `undefined` if the text is invalid. */

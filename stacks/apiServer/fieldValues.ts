@@ -1,6 +1,6 @@
 /** Compares the values that the program specifies with the form in which the API server stores them. */
 import { DeferredValue } from "../../components/shared/deferred.ts";
-import { parseCpuCores, parseQuantityBytes } from "../../kafka/values/units.ts";
+import { parseQuantity } from "../../kafka/values/quantity.ts";
 
 /** The values that the API server fills in, by the name of their field. Removing such a value changes nothing. */
 const DEFAULTS: ReadonlyMap<string, readonly unknown[]> = new Map(
@@ -72,9 +72,7 @@ export function isFilledIn(name: string, value: unknown): boolean {
 }
 
 function isSameQuantity(found: string, wanted: string): boolean {
-  const [a = Number.NaN, b = Number.NaN] = [found, wanted].map(
-    (text) => parseCpuCores(text) ?? parseQuantityBytes(text),
-  );
+  const [a = Number.NaN, b = Number.NaN] = [found, wanted].map(parseQuantity);
   // A size such as 1.1Gi is not a whole number of bytes, so its two forms are rounded differently.
   return Math.abs(a - b) <= b * 1e-6;
 }

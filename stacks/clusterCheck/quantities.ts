@@ -1,7 +1,7 @@
 /** Reads the quantities in Kubernetes objects, which the API server may write differently from a stack file. */
 import { isNativeSidecar } from "../../components/additions/containers.ts";
 import { sum } from "../../kafka/values/lists.ts";
-import { parseCpuCores, parseQuantityBytes } from "../../kafka/values/units.ts";
+import { parseQuantity } from "../../kafka/values/quantity.ts";
 
 /** CPU in cores, and memory in bytes. */
 export interface ComputeAmount {
@@ -9,8 +9,8 @@ export interface ComputeAmount {
   readonly memory: number;
 }
 
-/** Parses a quantity of any resource. Even memory can have the suffix `m`, if it is not a whole number of bytes. */
-export const parseQuantity = (text = "0"): number => parseCpuCores(text) ?? parseQuantityBytes(text) ?? Number(text);
+/** Returns the amount of any resource. A field that is not set counts as 0. */
+export const parseAmount = (text = "0"): number => parseQuantity(text) ?? 0;
 
 interface ContainerRequests {
   readonly restartPolicy?: string;
@@ -28,7 +28,7 @@ interface PodRequests {
  */
 function podRequest({ containers, initContainers = [] }: PodRequests, name: string): number {
   const total = (running: readonly ContainerRequests[]): number =>
-    sum(running.map(({ resources }) => parseQuantity(resources?.requests?.[name]) || 0));
+    sum(running.map(({ resources }) => parseAmount(resources?.requests?.[name])));
   const duringStartup = initContainers.map((container, index) =>
     total([...initContainers.slice(0, index).filter(isNativeSidecar), container]),
   );
@@ -44,4 +44,4 @@ interface SizedClaim {
   readonly spec?: { readonly resources?: { readonly requests?: Readonly<Record<string, string>> } };
 }
 
-export const requestedBytes = ({ spec }: SizedClaim): number => parseQuantity(spec?.resources?.requests?.["storage"]);
+export const requestedBytes = ({ spec }: SizedClaim): number => parseAmount(spec?.resources?.requests?.["storage"]);

@@ -9,7 +9,7 @@ import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { IncrementalAlterConfigOperationTypes, Producer } from "@platformatic/kafka";
-import type { PostRolloutInput } from "../../components/rollout/job/index.ts";
+import type { PostRolloutInput } from "../../components/rollout/job/inputs.ts";
 import { cordonBrokers, findCordonedBrokers } from "../../components/rollout/job/reassign/cordon.ts";
 import { reassignAndWait } from "../../components/rollout/job/reassign/reassign.ts";
 import { renderBrokerConfigFile } from "../../components/topics/brokerConfigFile.ts";

@@ -48,7 +48,7 @@ export async function runJobChange(change: JobChange, options: JobChangeOptions)
   const { yes, dryRun, allowDataLoss, afterJobPlan } = options;
   const apply = (pinned: readonly string[] = [], edit?: LineEditor): Promise<JobOutcome> =>
     withInterruptionNotice([], () =>
-      runAndPrintJob((args, heard) => run([...pinned, AGENT_YES_FLAG, ...args], heard), shape, options, edit),
+      runAndPrintJob((args, onLog) => run([...pinned, AGENT_YES_FLAG, ...args], onLog), shape, options, edit),
     );
   if (afterJobPlan === "stop") return yes && !dryRun ? apply() : runAndPrintJob(run, asPlan(shape), options);
   // The agent prints its plan before it acts, so a change that needs no question needs only one Job.
@@ -59,7 +59,7 @@ export async function runJobChange(change: JobChange, options: JobChangeOptions)
 
   // The report tells a plan with changes from a plan without any.
   const runPlan = (pinned: readonly string[], edit: LineEditor): Promise<JobOutcome> =>
-    runAndPrintJob((_args, heard) => run([...pinned, AGENT_JSON_FLAG], heard), asPlan(shape), options, edit);
+    runAndPrintJob((_args, onLog) => run([...pinned, AGENT_JSON_FLAG], onLog), asPlan(shape), options, edit);
   const plan = await runPlan([], withoutYesAdvice);
   if (plan.document.outcome !== "planned") return plan;
   try {

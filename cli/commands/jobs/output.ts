@@ -16,8 +16,8 @@ import { describeFailure } from "../failure.ts";
 import { printJson, printStderr, printStdout } from "../output.ts";
 import type { PlatformFlags } from "../target/cluster.ts";
 
-/** Runs an agent command in a Job, with further arguments. `heard` receives the growing log. */
-export type JobRunner = (args: readonly string[], heard?: (log: string) => void) => Promise<PodRunResult>;
+/** Runs an agent command in a Job, with further arguments. `onLog` receives the growing log. */
+export type JobRunner = (args: readonly string[], onLog?: (log: string) => void) => Promise<PodRunResult>;
 
 export interface JobOutputOptions extends PlatformFlags, ExitCodeBehavior {
   readonly json?: boolean;

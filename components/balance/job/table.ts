@@ -7,6 +7,7 @@ import {
   incomingBytesByBroker,
   type RackRepair,
 } from "../../../kafka/admin/placement.ts";
+import { formatElapsed } from "../../../kafka/values/elapsedTime.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 
@@ -40,7 +41,7 @@ function summaryLines(
   const time =
     throttle === null
       ? ""
-      : `, at least ${formatDuration(busiest / throttle)} at ${formatBytes(throttle)}/s per broker`;
+      : `, at least ${formatElapsed(Math.ceil(busiest / throttle))} at ${formatBytes(throttle)}/s per broker`;
   const least =
     unbalanced.length === 0 && leastBytes <= bytes ? ` No plan copies less than ${formatBytes(leastBytes)}.` : "";
   const lines = [
@@ -61,6 +62,3 @@ const rackRepairLines = ({ partitions, bytes, blocked }: RackRepair): string[] =
       `${pluralize(blocked, "partition")} will still have too many replicas in one zone, because the disks in the other zones would become too full or a replica is on a cordoned broker. ` +
         "Add disk space or brokers to those zones, or remove the cordon.",
   ].filter((line) => line !== false);
-
-const formatDuration = (seconds: number): string =>
-  seconds < 120 ? `${Math.ceil(seconds)} s` : `${Math.round(seconds / 60)} min`;

@@ -1,6 +1,7 @@
 /** Pure functions that decide the next step for expanding a PersistentVolumeClaim. */
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
-import { formatBytes, parseQuantityBytes } from "../../../kafka/values/units.ts";
+import { parseQuantity } from "../../../kafka/values/quantity.ts";
+import { formatBytes } from "../../../kafka/values/units.ts";
 import type { ApiJson } from "./apiObjects.ts";
 
 /** A PersistentVolumeClaim, either as raw JSON or from the Kubernetes client. */
@@ -44,9 +45,5 @@ export function nextClaimExpansionStep({ size }: DesiredClaimSize, claim: Volume
   return { kind: "wait", why: `it has ${formatBytes(capacityBytes)} of ${size}, ${why}` };
 }
 
-/**
- * Parses a claim size. Kubernetes stores a size that is not a whole number of bytes, such as 1.2Ti, in thousandths of a
- * byte.
- */
-export const parseClaimBytes = (quantity: string): number =>
-  /^\d+m$/.test(quantity) ? Math.ceil(Number(quantity.slice(0, -1)) / 1000) : (parseQuantityBytes(quantity) ?? 0);
+/** Kubernetes stores a size that is not a whole number of bytes, such as 1.2Ti, in thousandths of a byte. */
+export const parseClaimBytes = (quantity: string): number => Math.ceil(parseQuantity(quantity) ?? 0);

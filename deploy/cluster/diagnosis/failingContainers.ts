@@ -2,16 +2,8 @@
  * Explains containers that cannot be pulled, run out of memory, keep crashing or keep a Job from finishing. Pulumi keeps
  * waiting for their pods without a remedy.
  */
-import { isConnectorRestartsName } from "../../../components/connect/autoRestart.ts";
-import {
-  type ContainerStatus,
-  imagePullRemedy,
-  imageSettingPath,
-  isCrashLooping,
-  isImagePullFailing,
-  ranOutOfMemory,
-  SETTINGS_SECTION_BY_APP,
-} from "../../../components/shared/runtime/containerState.ts";
+import { type ContainerStatus, SETTINGS_SECTION_BY_APP } from "../../../components/shared/runtime/containerState.ts";
+import { diagnoseContainer } from "./podProblems.ts";
 
 export interface ContainerFailure {
   /** The text contains no counts or times, so that it stays the same and is printed only once. */
@@ -40,7 +32,6 @@ interface Pod {
   };
 }
 
-const RAISE_SIDECAR_MEMORY = "Raise agent.sidecarResources.limits.memory";
 const STOP_FIRST = "If a deployment is waiting for this pod, stop it first.";
 
 export const diagnoseContainers = (pod: Pod): ContainerFailure[] =>
@@ -58,41 +49,26 @@ function findInjectedContainers({ metadata, status }: Pod): ContainerFailure[] {
     }));
 }
 
-function findFailures({ metadata, spec, status }: Pod): ContainerFailure[] {
+function findFailures(pod: Pod): ContainerFailure[] {
+  const { metadata, spec, status } = pod;
   const { name = "", namespace = "", labels = {} } = metadata ?? {};
-  const app = labels["app"] ?? "";
-  const section = SETTINGS_SECTION_BY_APP[app];
-  // A restart Job gives up on a failing node by itself.
-  const stopFirst = section === undefined ? ` ${STOP_FIRST}` : "";
+  const isNode = SETTINGS_SECTION_BY_APP[labels["app"] ?? ""] !== undefined;
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return statuses.flatMap((containerStatus): ContainerFailure[] => {
-    const { name: containerName = "" } = containerStatus;
-    const container = containers.find((other) => other.name === containerName);
-    const subject = `Container ${containerName} of pod ${namespace}/${name}`;
-    if (isImagePullFailing(containerStatus)) {
-      const other = app === "kafka-agent" || isConnectorRestartsName(app) ? "agent.image" : "the setting of this image";
-      const remedy = imagePullRemedy(section === undefined ? other : imageSettingPath(app, containerName));
-      return [{ text: `${subject} cannot pull "${container?.image ?? ""}". ${remedy}${stopFirst}`, isUrgent: true }];
-    }
-    if (ranOutOfMemory(containerStatus)) {
-      const limit = container?.resources?.limits?.["memory"] ?? "none";
-      const raise = isConnectorRestartsName(app) ? RAISE_SIDECAR_MEMORY : memoryRemedy(section, containerName);
-      const remedy = `${raise}, and deploy again.`;
-      return [{ text: `${subject} was OOMKilled (memory limit: ${limit}). ${remedy}${stopFirst}`, isUrgent: true }];
-    }
+    const problem = diagnoseContainer(pod, containerStatus);
     // Other components may crash until the brokers are up.
-    if (section === undefined || !isCrashLooping(containerStatus)) return [];
-    const logs = `\`kubectl -n ${namespace} logs ${name} -c ${containerName} --previous\` shows why.`;
-    const flags = containerName === "kafka" ? `, such as ${section}.jvmOptions,` : "";
-    const remedy = `If a setting${flags} is the cause, correct it and deploy again.`;
-    return [{ text: `${subject} keeps crashing. ${logs} ${remedy}${stopFirst}`, isUrgent: false }];
+    if (problem === undefined || (problem.kind === "crashing" && !isNode)) return [];
+    const { name: containerName = "" } = containerStatus;
+    const { image = "", resources } = containers.find((other) => other.name === containerName) ?? {};
+    const symptom = {
+      "no image": `cannot pull "${image}".`,
+      "out of memory": `was OOMKilled (memory limit: ${resources?.limits?.["memory"] ?? "none"}).`,
+      crashing: `keeps crashing. \`kubectl -n ${namespace} logs ${name} -c ${containerName} --previous\` shows why.`,
+    }[problem.kind];
+    // A restart Job gives up on a failing node by itself.
+    const stopFirst = isNode ? "" : ` ${STOP_FIRST}`;
+    const text = `Container ${containerName} of pod ${namespace}/${name} ${symptom} ${problem.remedy}${stopFirst}`;
+    return [{ text, isUrgent: problem.kind !== "crashing" }];
   });
-}
-
-export function memoryRemedy(section: string | undefined, container: string): string {
-  if (section !== undefined && ["kafka", "zookeeper", "prepare"].includes(container)) {
-    return `Raise ${section}.resources.limits.memory or lower ${section}.heap`;
-  }
-  return container === "sidecar" ? RAISE_SIDECAR_MEMORY : "Raise its memory limit in the stack file";
 }

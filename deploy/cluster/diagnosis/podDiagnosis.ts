@@ -6,14 +6,11 @@
 
 import type { V1ContainerStatus } from "@kubernetes/client-node";
 import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../../components/shared/labels.ts";
-import { SETTINGS_SECTION_BY_APP } from "../../../components/shared/runtime/containerState.ts";
-import { SHARED_SERVICES } from "../../../components/shared/services.ts";
-import { POOL_LABEL } from "../../../kafka/brokers/ids.ts";
 import { createKubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
-import { findRemediesForError } from "../../engine/remedies.ts";
 import { diagnoseContainers } from "./failingContainers.ts";
 import { describeMissingVolumeSources } from "./missingVolumeSources.ts";
+import { diagnoseScheduling } from "./podProblems.ts";
 import { describeWaitingKafkaNodes } from "./waitingNodes.ts";
 
 export interface PodDiagnosis {
@@ -90,15 +87,8 @@ const isReady = ({ status }: Pod): boolean =>
 
 /** Returns one line that explains why a pod is unscheduled, or no lines if the pod is scheduled. */
 export function describeUnscheduledPod(pod: Pod): string[] {
-  const scheduled = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
-  if (scheduled?.status !== "False" || !scheduled.message) return [];
-  // Only the first sentence is kept, because the rest is about claims and preemption.
-  const [why = ""] = scheduled.message.split(/(?<=\.)\s/);
-  const app = pod.metadata?.labels?.["app"] ?? "";
-  const pool = pod.metadata?.labels?.[POOL_LABEL];
-  const ofApp = app === SHARED_SERVICES.ksqldb.app ? "ksqldb" : SETTINGS_SECTION_BY_APP[app];
-  const section = pool === undefined ? ofApp : `kafka.pools.${pool}`;
-  return [[`No node for pod ${qualifiedName(pod)}: ${why}`, ...findRemediesForError(why, section)].join(" ")];
+  const { reason, remedies = [] } = diagnoseScheduling(pod) ?? {};
+  return reason ? [[`No node for pod ${qualifiedName(pod)}: ${reason}.`, ...remedies].join(" ")] : [];
 }
 
 /**

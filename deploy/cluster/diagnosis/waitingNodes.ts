@@ -5,10 +5,7 @@
 import type { CoreV1Api, V1Pod } from "@kubernetes/client-node";
 import { createKubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
-import { readWaitReason } from "../logs/containerLog.ts";
-
-/** The containers that run the startup script: Kafka's main container and ZooKeeper's init container. */
-const STARTUP_CONTAINERS = ["kafka", "prepare"];
+import { diagnoseStartup } from "./podProblems.ts";
 
 /** Returns one line for each pod whose server is waiting for an operator to act. */
 export async function describeWaitingKafkaNodes(
@@ -22,13 +19,8 @@ export async function describeWaitingKafkaNodes(
   return (await Promise.all(lines)).flat();
 }
 
-async function describeWaitingPod(core: CoreV1Api, { metadata, status }: V1Pod): Promise<string[]> {
-  const [name, namespace] = [metadata?.name ?? "", metadata?.namespace ?? ""];
-  const containers = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
-  const preparing = containers.find(
-    (container) => STARTUP_CONTAINERS.includes(container.name) && container.state?.running && !container.started,
-  );
-  if (!preparing) return [];
-  const reason = await readWaitReason(core, { namespace, pod: name, container: preparing.name });
-  return reason === undefined ? [] : [`Pod ${namespace}/${name} ${reason}`];
+async function describeWaitingPod(core: CoreV1Api, pod: V1Pod): Promise<string[]> {
+  const [name, namespace] = [pod.metadata?.name ?? "", pod.metadata?.namespace ?? ""];
+  const { waitReason } = (await diagnoseStartup(core, pod, namespace)) ?? {};
+  return waitReason === undefined ? [] : [`Pod ${namespace}/${name} ${waitReason}`];
 }

@@ -1,4 +1,4 @@
-/** The warnings about load balancers and network policies that `deploy up` prints. */
+/** The warnings about load balancers and network policies that `up` prints. */
 
 import type { Settings } from "../../../components/settings.ts";
 import { toTextLog } from "../../../components/shared/logs/textLog.ts";

@@ -1,6 +1,7 @@
 /** Runs the agent's `restart` command as a Job, which continues after the command line has exited. */
 import { ApiException } from "@kubernetes/client-node";
-import { type RestartRequestedInput, restartRequestedCommand } from "../../../components/rollout/job/index.ts";
+import { restartRequestedCommand } from "../../../components/rollout/job/index.ts";
+import type { RestartRequestedInput } from "../../../components/rollout/job/inputs.ts";
 import type { RequestedPod } from "../../../components/rollout/job/restart/requested.ts";
 import type { RestartReport } from "../../../components/rollout/job/restart/restart.ts";
 import { ROLLOUT_ACCOUNT } from "../../../components/rollout/names.ts";
@@ -68,12 +69,12 @@ async function watchRestart(
   say: (line: string) => void,
   wait: (watch: Omit<JobWatchOptions, "job" | "seconds">) => Promise<PodRunResult>,
 ): Promise<RestartJobResult> {
-  const heard = createLineForwarder(say, isProgressLine);
+  const onLog = createLineForwarder(say, isProgressLine);
   const onUnscheduled = (reason: string): void => {
     say(`waiting: the Job's pod cannot be scheduled: ${reason}`);
   };
   const namespace = nodes.settings.namespace.name;
-  const result = await wait({ namespace, say, heard, onUnscheduled, tailLines: FULL_LOG_LINES }).catch(
+  const result = await wait({ namespace, say, onLog, onUnscheduled, tailLines: FULL_LOG_LINES }).catch(
     (error: unknown): PodRunResult => {
       const { cause } = error as Error;
       if (cause instanceof ApiException && cause.code === 404) return { succeeded: false, log: "its Job was deleted" };
@@ -82,7 +83,7 @@ async function watchRestart(
   );
   assertAgentHasCommand(result);
   const { report: document, lines } = splitJobLog(result.log);
-  if (document !== undefined) heard(result.log);
+  if (document !== undefined) onLog(result.log);
   const {
     outcome,
     restarted = [],

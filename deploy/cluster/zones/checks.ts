@@ -1,5 +1,5 @@
 /**
- * The zone checks of `deploy verify`. They warn and never fail, because a cluster that would not survive the loss of a
+ * The zone checks of `verify`. They warn and never fail, because a cluster that would not survive the loss of a
  * zone is still healthy.
  */
 

@@ -6,7 +6,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { listBrokerPools } from "../../../kafka/brokers/pools.ts";
 import type { NodeFacts } from "../facts.ts";
 import type { Placement } from "../placements.ts";
-import { parseQuantity, sumPodRequests } from "../quantities.ts";
+import { parseAmount, sumPodRequests } from "../quantities.ts";
 import { type ApiClient, mapInParallel } from "./requests.ts";
 
 /** A zone with more nodes is assumed to have room, because listing all pods of a large cluster takes too long. */
@@ -44,8 +44,8 @@ export async function readNodes(
       labels: node.metadata?.labels ?? {},
       taints: (node.spec?.taints ?? []).map(({ key, value = "", effect }) => ({ key, value, effect })),
       free: {
-        cpu: parseQuantity(allocatable["cpu"]) - used.cpu,
-        memory: parseQuantity(allocatable["memory"]) - used.memory,
+        cpu: parseAmount(allocatable["cpu"]) - used.cpu,
+        memory: parseAmount(allocatable["memory"]) - used.memory,
       },
     };
   });

@@ -10,7 +10,7 @@ import type { ApiJson } from "../../../components/shared/runtime/apiObjects.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { DryRunFacts } from "../facts.ts";
-import { parseQuantity } from "../quantities.ts";
+import { parseAmount } from "../quantities.ts";
 import { type RefusalCause, refusalCause, shortenMessage } from "../refusals.ts";
 import { type Workload, workloadTitle } from "../workloads.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
@@ -218,9 +218,8 @@ function describeResourceChanges(
     ["cpu", "memory"].flatMap((resource) => {
       const [from, to] = [sent, admitted].map((container) => container?.resources?.[bound]?.[resource]);
       if (to === undefined || (from === undefined && !includesDefaults)) return [];
-      // The API server rounds up to a thousandth, and `parseQuantity` rounds up to a byte.
-      const isSame =
-        from !== undefined && Math.abs(parseQuantity(from) - parseQuantity(to)) <= parseQuantity(to) / 1000;
+      // The API server rounds up to a thousandth.
+      const isSame = from !== undefined && Math.abs(parseAmount(from) - parseAmount(to)) <= parseAmount(to) / 1000;
       return isSame ? [] : [`${bound}.${resource} from ${from ?? "none"} to ${to}`];
     }),
   );

@@ -6,7 +6,7 @@ import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { componentSpecsForSettings } from "../../contents.ts";
 import type { ClaimDryRunFacts, QuotaFacts } from "../facts.ts";
-import { parseQuantity, requestedBytes } from "../quantities.ts";
+import { parseAmount, requestedBytes } from "../quantities.ts";
 import { refusalCause, shortenMessage } from "../refusals.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 import { findStorageClass } from "./storage.ts";
@@ -72,8 +72,8 @@ function quotaProblems(
     );
     const [first] = counted;
     if (resource === undefined || first === undefined) return [];
-    const [requested, inUse] = [sum(counted.map(({ amount }) => amount)), parseQuantity(used[key])];
-    if (inUse + requested <= parseQuantity(limit)) return [];
+    const [requested, inUse] = [sum(counted.map(({ amount }) => amount)), parseAmount(used[key])];
+    if (inUse + requested <= parseAmount(limit)) return [];
     const format = isSize ? formatBytes : String;
     const needed = isSize ? `${Math.ceil((inUse + requested) / 2 ** 30)}Gi` : String(inUse + requested);
     const paths = [...new Set(counted.map(({ path }) => path))];
@@ -89,7 +89,7 @@ function quotaProblems(
         severity: "error",
         path: first.path,
         found: `new${grown.length > 0 ? " or larger" : ""} claims that need ${format(requested)} of ${key} (${summarizeList(counted.flatMap(({ names }) => names))})`,
-        expected: `at most ${format(Math.max(0, parseQuantity(limit) - inUse))}, which is what ResourceQuota ${name} has left of ${limit}`,
+        expected: `at most ${format(Math.max(0, parseAmount(limit) - inUse))}, which is what ResourceQuota ${name} has left of ${limit}`,
         remedy: isSize ? `${raise}, or choose smaller volumes in ${paths.join(" or ")}` : raise,
       },
     ];

@@ -209,7 +209,7 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   {
     at: /^connect\.connectors/,
     key: /^(?:(?:alter|list|reset)O|o)ffsets$/,
-    remedy: "use the command connector instead (docs/connector-offsets.md)",
+    remedy: "use the command connector instead (docs/connect.md#offsets-of-connectors)",
   },
   { at: /^connect\.connectors\.[^.]+$/, key: /\./, remedy: "move it under {at}.config" },
   { at: /^connect$/, key: /^(?:image|build)$/, remedy: "list the plugins' images in connect.plugins" },

@@ -32,7 +32,7 @@ function findOpenPort(app: string, args: readonly JvmArgument[]): RuleFinding | 
     path: port.path,
     found: `JMX port ${port.value} without authentication`,
     expected: "a port that requires a login, or that only the pod itself can reach",
-    remedy: `add ${LOOPBACK_JMX_FLAGS.join(" and ")} to ${place}, or require a login as docs/jvm.md shows`,
+    remedy: `add ${LOOPBACK_JMX_FLAGS.join(" and ")} to ${place}, or require a login as docs/additions.md#jvm-flags shows`,
   };
 }
 

@@ -1,4 +1,7 @@
-/** Finds the record of used identities in the state or in the identity Secret, and returns the record to store. */
+/**
+ * Finds the record of the certificate generations that a stack has used, and returns the record to store. The record is
+ * in Pulumi's state. The Secret `kafka-identity` has a copy for a stack that is reinstalled with a new state.
+ */
 import type { Settings } from "../../../components/settings.ts";
 import type { GeneratedValues } from "../../../components/shared/generatedValues.ts";
 import { restoreAppliedSettings } from "../appliedSettings.ts";
@@ -13,23 +16,22 @@ import {
   withoutUnfinishedRemovals,
 } from "./record.ts";
 
-/** The key of the identity Secret that contains the record as JSON. */
+/** The key of the Secret `kafka-identity` that contains the record as JSON. */
 export const USED_IDENTITIES_KEY = "used-identities";
 
-/** @param identitySecret the contents of the identity Secret */
-function parseUsedIdentities(identitySecret: GeneratedValues): UsedIdentities | undefined {
-  const text = identitySecret[USED_IDENTITIES_KEY];
+function parseUsedIdentities(secretData: GeneratedValues): UsedIdentities | undefined {
+  const text = secretData[USED_IDENTITIES_KEY];
   return text === undefined ? undefined : (JSON.parse(text) as UsedIdentities);
 }
 
 /**
  * Returns what earlier deployments have used, or undefined if none of them had anything to record.
- * @param identitySecret the contents of the identity Secret when the stack was created
+ * @param secretData the contents of the Secret `kafka-identity` when the stack was created
  */
 export function findUsedIdentities(
   previous: PreviousUpdate,
   next: Settings,
-  identitySecret: GeneratedValues = {},
+  secretData: GeneratedValues = {},
 ): UsedIdentities | undefined {
   const deployments = [...(previous.applied ? [previous.applied] : []), ...interruptedDeploymentSettings(previous)]
     .map((values) => restoreAppliedSettings(values, next))
@@ -37,7 +39,7 @@ export function findUsedIdentities(
     .flatMap((settings) => (settings instanceof Error ? [] : [settings]));
   const used =
     previous.record?.usedIdentities ??
-    parseUsedIdentities(identitySecret) ??
+    parseUsedIdentities(secretData) ??
     (deployments.some(needsUsedIdentities) ? reconstructUsedIdentities(deployments) : undefined);
   const [applied] = deployments;
   return used && applied && isInterrupted(previous) ? withoutUnfinishedRemovals(used, applied) : used;

@@ -62,11 +62,11 @@ export function withOmittedUsers(
 ): AppliedSettings {
   const omitted = Object.entries(readUsers(leftOut));
   if (omitted.length === 0) return settings;
-  const [{ items }, appliedUsers] = [settings.users, readUsers(applied)];
+  const [{ items }, lastAppliedUsers] = [settings.users, readUsers(applied)];
   const hasTeamKey =
     selfServiceTeams(settings).length > 0 || Object.values(items).some(({ team }) => team !== undefined);
   const existing = omitted
-    .filter(([name]) => !Object.hasOwn(appliedUsers, name))
+    .filter(([name]) => !Object.hasOwn(lastAppliedUsers, name))
     .map(([name, user]) => [name, toExistingUser(user, hasTeamKey)] as const);
   return { ...settings, users: { ...settings.users, items: { ...Object.fromEntries(existing), ...items } } };
 }

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import type { KafkaBrokersArgs } from "../../../compat/adapters/nodeArgs.ts";
 import { KafkaBrokers } from "../../../compat/classes/brokers.ts";
-import type { KafkaBrokersArgs } from "../../../components/brokers/args.ts";
 import { stopGateScript } from "../../../components/brokers/start/probes.ts";
 import { platformPodSelector } from "../../../components/shared/labels.ts";
 import { brokersArgs, testCluster, testSidecarRuntime } from "../../support/mocks/fixtures.ts";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
+import type { KafkaBrokersArgs } from "../../../compat/adapters/nodeArgs.ts";
 import { KafkaBrokers } from "../../../compat/classes/brokers.ts";
-import type { KafkaBrokersArgs } from "../../../components/brokers/args.ts";
 import { adminConfigPath } from "../../../components/brokers/config/adminProperties.ts";
 import { brokerNodeSetArgs } from "../../../components/brokers/roles.ts";
 import { kafkaStatefulSetSpec } from "../../../components/brokers/statefulSet.ts";

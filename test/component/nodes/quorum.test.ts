@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
+import type { KafkaControllersArgs } from "../../../compat/adapters/nodeArgs.ts";
 import { KafkaClusterId, KafkaControllers } from "../../../compat/classes/brokers.ts";
-import type { KafkaControllersArgs } from "../../../components/brokers/args.ts";
 import { stopGateLifecycle } from "../../../components/brokers/start/probes.ts";
 import { platformLabels, platformPodSelector } from "../../../components/shared/labels.ts";
 import {

@@ -1,11 +1,7 @@
 /** Reads the inputs of agent commands from pod specs, and builds such inputs for tests. */
 import assert from "node:assert/strict";
-import {
-  type PostRolloutInput,
-  type PreflightInput,
-  postRolloutCommand,
-  preflightCommand,
-} from "../../../components/rollout/job/index.ts";
+import { postRolloutCommand, preflightCommand } from "../../../components/rollout/job/index.ts";
+import type { PostRolloutInput, PreflightInput } from "../../../components/rollout/job/inputs.ts";
 import type { JsonAgentCommand } from "../../../components/shared/runtime/agentCommand.ts";
 
 interface Container {

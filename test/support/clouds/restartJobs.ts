@@ -1,6 +1,7 @@
 /** Plays the restart Jobs, because Kubernetes replaces no pod of a StatefulSet with the strategy `OnDelete`. */
 import type { V1StatefulSet } from "@kubernetes/client-node";
-import { type RestartOutdatedInput, restartOutdatedCommand } from "../../../components/rollout/job/index.ts";
+import { restartOutdatedCommand } from "../../../components/rollout/job/index.ts";
+import type { RestartOutdatedInput } from "../../../components/rollout/job/inputs.ts";
 import { readPodStatus } from "../../../components/rollout/job/restart/nodePod.ts";
 import type { DeployedNodeSet } from "../../../components/rollout/job/restart/outdated.ts";
 import { isPodOutdated } from "../../../components/rollout/job/restart/revision.ts";

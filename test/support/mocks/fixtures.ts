@@ -1,7 +1,7 @@
 /** Small, valid component arguments that tests can modify. */
 
+import type { KafkaBrokersArgs } from "../../../compat/adapters/nodeArgs.ts";
 import type { SidecarRuntime } from "../../../compat/classes/brokers.ts";
-import type { KafkaBrokersArgs } from "../../../components/brokers/args.ts";
 import type { AgentRuntime } from "../../../components/shared/jobs/agentPod.ts";
 import { platformLabels } from "../../../components/shared/labels.ts";
 import { containerResources, type SchedulingSettings } from "../../../components/shared/pod.ts";

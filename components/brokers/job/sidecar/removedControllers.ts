@@ -13,10 +13,10 @@ import type { QuorumStatus } from "./protocol/quorumRequests.ts";
 
 /** Returns whether a node is currently a controller, even a non-voting one. Such a node registers itself. */
 export function isCurrentController(id: number, { replicas }: QuorumStatus, { dynamic }: LocalKafkaNode): boolean {
-  const [replica] = replicas
-    .filter((candidate) => candidate.id === id)
-    .toSorted((a, b) => Number(b.votes) - Number(a.votes));
-  if (!replica || replica.votes) return replica !== undefined;
+  // A node that has lost its volume appears twice, as a voter with its old directory and as an observer with its new one.
+  const entries = replicas.filter((replica) => replica.id === id);
+  if (entries.length === 0) return false;
+  if (entries.some(({ votes }) => votes)) return true;
   // Brokers also fetch the metadata log. A node that may vote has an address in the list of voters.
   return id >= CONTROLLER_ID_BASE || (dynamic?.bootstrap.some((voterId) => voterId < CONTROLLER_ID_BASE) ?? false);
 }

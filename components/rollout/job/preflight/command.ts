@@ -5,7 +5,7 @@ import { createInClusterApiClient } from "../../../shared/runtime/apiServer.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { readLeaseHolder } from "../../../shared/runtime/lease.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
-import type { PreflightInput } from "../index.ts";
+import type { PreflightInput } from "../inputs.ts";
 import { endOlderJobs } from "../olderJobs.ts";
 import { remainingBrokerIds, toRemainingBrokers } from "../reassign/remaining.ts";
 import { findUnreadyBrokers } from "../restart/downPods.ts";

@@ -8,7 +8,7 @@ import { createInClusterApiClient } from "../../../shared/runtime/apiServer.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { guardedByLease, LeaseLostError, openLease, runWithLease } from "../../../shared/runtime/lease.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import type { CertificateRestartInput } from "../index.ts";
+import type { CertificateRestartInput } from "../inputs.ts";
 import { RESTART_REQUEST_TIMEOUT_MS, restartGroups } from "../restart/restart.ts";
 import type { NodeGroup, RestartContext } from "../restart/target.ts";
 import type { StaleCertificateNode } from "./nodes.ts";

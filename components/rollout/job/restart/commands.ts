@@ -8,7 +8,7 @@ import { reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
 import { guardedByLease, openLease, readLeaseHolder, runWithLease } from "../../../shared/runtime/lease.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
-import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
+import type { RestartOutdatedInput, RestartRequestedInput } from "../inputs.ts";
 import { restartOrRollBack } from "../rollback/rollback.ts";
 import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
 import { WINDOW_CLOSED } from "./loop.ts";

@@ -6,7 +6,7 @@ import type { AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
 import { readLeaseHolder } from "../../../shared/runtime/lease.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
-import type { PostRolloutInput } from "../index.ts";
+import type { PostRolloutInput } from "../inputs.ts";
 import { remainingBrokerIds, toRemainingBrokers } from "../reassign/remaining.ts";
 import { findUnreadyBrokers } from "../restart/downPods.ts";
 import { waitForNewLoadBalancers } from "./loadBalancers.ts";

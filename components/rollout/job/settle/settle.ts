@@ -116,7 +116,7 @@ export async function runPostRolloutTasks(
   let moved = 0;
   if (joined.length > 0 && !options.spread)
     out.line(
-      `${formatBrokerIds(joined)} hold few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave`,
+      `${formatBrokerIds(joined)} ${joined.length === 1 ? "has" : "have"} few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave`,
     );
   if (joined.length > 0 && options.spread && downBrokers.length > 0) {
     const warning =

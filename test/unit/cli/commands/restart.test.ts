@@ -6,7 +6,7 @@ import { delimiter, join } from "node:path";
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { type PodRestartInput, restartPods } from "../../../../cli/commands/restart/pods.ts";
 import type { ConnectorRestartInput } from "../../../../components/connect/job/requestedRestart.ts";
-import type { RestartRequestedInput } from "../../../../components/rollout/job/index.ts";
+import type { RestartRequestedInput } from "../../../../components/rollout/job/inputs.ts";
 import { TEMPLATE_DIGEST_ANNOTATION } from "../../../../components/rollout/names.ts";
 import { API_TOKEN_MOUNT, API_TOKEN_VOLUME } from "../../../../components/shared/jobs/agentPod.ts";
 import { LEASE_HOLDER_ENV } from "../../../../components/shared/jobs/operationsLease.ts";

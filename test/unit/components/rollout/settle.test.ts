@@ -101,10 +101,7 @@ describe("settle", () => {
     const fake = fakeBrokers(2, { "a-0": [0], "a-1": [0], "a-2": [0] });
     const { report, lines } = await settling(fake, { spread: false });
     assert.equal(report["spread"], 0);
-    assert.match(
-      lines.join("\n"),
-      /broker 1 hold few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave/,
-    );
+    assert.match(lines.join("\n"), /broker 1 has few replicas.*onScaleUp/);
     assert.deepEqual(findBrokersWithFewReplicas(await readClusterState(fake.cluster)), [1]);
   });
 

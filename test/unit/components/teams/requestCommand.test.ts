@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { buildTeamRulesFile } from "../../../../components/teams/request/rulesFile.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
-import { around, request, team } from "./support.ts";
+import { request, team, validationContext } from "./support.ts";
 
 const COMMAND = projectPath("deploy/command.mjs");
 
@@ -78,7 +78,7 @@ describe("request check", () => {
     const teams = [team("shop", { limits: { partitions: 4 } }), team("billing", { limits: { partitions: 9 } })];
     const billing = request("topics: { billing.invoices: { purpose: I, readers: [shop] }, billing.secret: {} }");
     const defaults = { partitions: 3, retention: 1000, retentionBytes: "unlimited", contact: "#kafka" };
-    const rules = buildTeamRulesFile("shop", around(teams, { billing }), defaults, []);
+    const rules = buildTeamRulesFile("shop", validationContext(teams, { billing }), defaults, []);
     const text = JSON.stringify(rules);
     assert.doesNotMatch(text, /billing\.secret/);
     writeFileSync(join(dir, "rules.yaml"), text);
@@ -99,7 +99,7 @@ describe("request check", () => {
   it("does not suggest a topic that the file has stopped declaring, and states the rule of each problem", async () => {
     const shop = request("topics: { shop.orders: { purpose: O } }");
     const defaults = { partitions: 3, retention: 1000, retentionBytes: "unlimited", contact: "#kafka" };
-    const rules = buildTeamRulesFile("shop", around([team("shop")], { shop }), defaults, []);
+    const rules = buildTeamRulesFile("shop", validationContext([team("shop")], { shop }), defaults, []);
     writeFileSync(join(dir, "rules.yaml"), JSON.stringify(rules));
     const { lines } = await check("users: { app: { writes: [shop.orders] } }\n", "--rules", "rules.yaml");
     assert.deepEqual(

@@ -4,7 +4,7 @@ import { toStackUserEntry } from "../../../../components/teams/request/items.ts"
 import { teamLimitProblems } from "../../../../components/teams/request/limits.ts";
 import { parseTeamRequest } from "../../../../components/teams/request/request.ts";
 import { validateTeamRequest } from "../../../../components/teams/request/rules.ts";
-import { around, request, team } from "./support.ts";
+import { request, team, validationContext } from "./support.ts";
 
 const SHOP = team("shop", { names: ["old_orders"], configs: ["segment.ms"] });
 const BILLING = team("billing");
@@ -20,7 +20,7 @@ users:
 function judged(text: string) {
   const own = request(text);
   const platform = { topics: ["shop.audit", "events"], users: ["shop.taken"] };
-  return validateTeamRequest(SHOP, own, around(TEAMS, { shop: own, billing: OTHERS }, platform));
+  return validateTeamRequest(SHOP, own, validationContext(TEAMS, { shop: own, billing: OTHERS }, platform));
 }
 
 const REFUSED = [
@@ -114,7 +114,7 @@ users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
       "users: { app: { account: orders }, job: { account: orders }, old: { account: orders, state: absent } }",
     );
     const found = (acceptsTokens: boolean) => {
-      const surroundings = around(TEAMS, { shop: users });
+      const surroundings = validationContext(TEAMS, { shop: users });
       const platform = { ...surroundings.platform, acceptsTokens };
       const { problems, request: left } = validateTeamRequest(SHOP, users, { ...surroundings, platform });
       return [problems.map(({ rule, at }) => `${rule} ${at.join(".")}`), Object.keys(left.users)];

@@ -23,7 +23,7 @@ export function request(text: string): TeamRequest {
 }
 
 /** Returns the context in which a request is validated, built from all teams and their requests. */
-export const around = (
+export const validationContext = (
   teams: readonly Team[],
   requests: Readonly<Record<string, TeamRequest>>,
   platform: { readonly topics?: readonly string[]; readonly users?: readonly string[] } = {},

@@ -23,7 +23,7 @@ describe("old clients in a broker's log", () => {
       {
         kind: "client",
         name: "billing/batch-0",
-        effect: 'user billing.batch, client id "batch", sent Produce v2 for invoices 3 hours ago',
+        effect: 'user billing.batch, client id "batch", sent Produce v2 for invoices 3h ago',
         team: "billing",
         contact: "#kafka",
       },
@@ -81,7 +81,7 @@ describe("the summary of old clients", () => {
       context,
     );
     assert.deepEqual([clients, isComplete, notes.length], [[], true, 1]);
-    assert.match(notes[0] ?? "", /the last 2 hours/);
+    assert.match(notes[0] ?? "", /the last 2h/);
   });
 
   it("adds up the requests of unidentified clients, and suggests the command that identifies them", () => {

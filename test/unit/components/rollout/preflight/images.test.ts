@@ -1,6 +1,6 @@
 /** Tests the check that the nodes' images can be pulled, and the output of `up` about containers that fail. */
 import assert from "node:assert/strict";
-import type { PreflightInput } from "../../../../../components/rollout/job/index.ts";
+import type { PreflightInput } from "../../../../../components/rollout/job/inputs.ts";
 import { findImagePullProblems, type ImageCheckSpec } from "../../../../../components/rollout/job/preflight/images.ts";
 import { listWorkloads } from "../../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../../components/shared/settings/path.ts";
