@@ -2,13 +2,15 @@
 /**
  * `npm test`: checks types, lint and format while the unit, component and golden tests run. The last line is
  * `N passed, N failed`, in which a failed check counts as one failed test. Outside Linux the line also counts the
- * skipped tests.
+ * skipped tests. With a filter, `--changed` or `--watch`, it runs only the selected test files.
  */
 import { spawn } from "node:child_process";
-import { globSync } from "node:fs";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { text } from "node:stream/consumers";
+import { Command } from "commander";
+import { gitOutput, isCommit, listChangedPaths } from "../tools/testPlan/git.ts";
 import {
   clearTestResults,
   countTestResults,
@@ -16,6 +18,8 @@ import {
   loadTestResults,
   type TestCounts,
 } from "./support/reporting/results.ts";
+import { filterTests, findNearestTests } from "./support/runner/selection.ts";
+import { watchSavedFiles } from "./support/runner/watch.ts";
 
 const TIERS = ["component", "golden", "unit"];
 
@@ -37,7 +41,7 @@ const SLOW_FILES = [
   "stacks/settings/plainSecrets",
   "stacks/settings/rules/rules",
   "stacks/settings/remedies",
-].map((name) => join("test", "unit", `${name}.test.ts`));
+].map((name) => `test/unit/${name}.test.ts`);
 
 /** There are no more workers than cores, and at most six, because each one loads and compiles the whole program again. */
 const WORKERS = Math.max(2, Math.min(availableParallelism(), 6));
@@ -50,10 +54,12 @@ const LINTER_ENVIRONMENT = { GOMAXPROCS: "1", GOGC: "400", GOMEMLIMIT: "3GiB" };
 
 const root = join(import.meta.dirname, "..");
 const packages = join(root, "node_modules");
+const MOCHA = join(packages, "mocha", "bin", "mocha.js");
+const PARALLEL = ["--parallel", "--jobs", String(WORKERS)];
 
 function testFiles(): string[] {
   const files = TIERS.flatMap((tier) => globSync(`test/${tier}/**/*.test.ts`, { cwd: root }).sort());
-  return [...new Set([...SLOW_FILES, ...files])];
+  return [...new Set([...SLOW_FILES, ...files.map((file) => file.replaceAll(sep, "/"))])];
 }
 
 interface RunOptions {
@@ -91,8 +97,7 @@ async function checks(): Promise<number> {
 
 async function tests(): Promise<TestCounts> {
   clearTestResults(TIERS);
-  const jobs = ["--parallel", "--jobs", String(WORKERS)];
-  const mocha = [join(packages, "mocha", "bin", "mocha.js"), ...jobs, "--reporter-option", "record", ...testFiles()];
+  const mocha = [MOCHA, ...PARALLEL, "--reporter-option", "record", ...testFiles()];
   const passed = await succeeds("tests", mocha, { live: true });
   const results = loadTestResults().filter(({ file }) => TIERS.some((tier) => file.startsWith(`test/${tier}/`)));
   const counts = countTestResults(results);
@@ -100,7 +105,57 @@ async function tests(): Promise<TestCounts> {
   return passed ? counts : { ...counts, failed: Math.max(1, counts.failed) };
 }
 
-const [broken, counts] = await Promise.all([checks(), tests()]);
-const failed = counts.failed + broken;
-console.log(`\n${formatTestCounts({ ...counts, failed })}`);
-process.exitCode = failed > 0 ? 1 : 0;
+async function runEverything(): Promise<boolean> {
+  const [broken, counts] = await Promise.all([checks(), tests()]);
+  const failed = counts.failed + broken;
+  console.log(`\n${formatTestCounts({ ...counts, failed })}`);
+  return failed === 0;
+}
+
+function testsNear(changedPaths: readonly string[]): string[] {
+  const listed = gitOutput(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "*.ts", "*.mjs");
+  const files = listed.split("\0").filter((file) => file !== "" && existsSync(join(root, file)));
+  const modules = new Map(files.map((file) => [file, readFileSync(join(root, file), "utf8")]));
+  return findNearestTests(testFiles(), modules, changedPaths);
+}
+
+async function runFiles(files: readonly string[], grep: string | undefined): Promise<boolean> {
+  console.log(files.length === 0 ? "No test file is near the changed files." : `Running ${files.join(", ")}`);
+  if (files.length === 0) return true;
+  // Every worker loads the program again, which takes longer than the tests of a few files.
+  const options = [...(files.length > 2 * WORKERS ? PARALLEL : []), ...(grep === undefined ? [] : ["--grep", grep])];
+  return await succeeds("tests", [MOCHA, ...options, "--fail-zero", ...files], { live: true });
+}
+
+const program = new Command("npm test --")
+  .description("Check types, lint and format, and run the tests. With any argument, run only the selected tests.")
+  .argument("[filters...]", "run the test files whose path contains one of these texts")
+  .option("--changed [commit]", "run the test files that are nearest to the changes since a commit (default: HEAD)")
+  .option("--watch", "after each save, run the filtered test files, or those nearest to the saved file")
+  .option("--grep <pattern>", "run only the tests whose title matches")
+  .parse();
+const filters = program.args;
+const { changed, watch, grep } = program.opts<{ changed?: string | true; watch?: true; grep?: string }>();
+
+function selectFiles(): string[] {
+  for (const filter of filters)
+    if (filterTests(testFiles(), [filter]).length === 0)
+      program.error(`Found no test file with "${filter}" in its path. Use a part of a path, such as unit/kafka.`);
+  if (changed === undefined) return filters.length === 0 ? testFiles() : filterTests(testFiles(), filters);
+  const base = changed === true ? "HEAD" : changed;
+  if (!isCommit(root, base)) program.error(`--changed: "${base}" is not a commit. Try --changed origin/main.`);
+  const near = testsNear(listChangedPaths(root, base));
+  return filters.length === 0 ? near : filterTests(near, filters);
+}
+
+if (watch) {
+  const nextSavedFiles = watchSavedFiles(root);
+  if (filters.length > 0 || changed !== undefined) await runFiles(selectFiles(), grep);
+  for (;;) {
+    console.log("\nWaiting for a saved file. Press Ctrl-C to stop.");
+    const saved = await nextSavedFiles();
+    await runFiles(filters.length > 0 ? filterTests(testFiles(), filters) : testsNear(saved), grep);
+  }
+}
+const isPartial = filters.length > 0 || changed !== undefined || grep !== undefined;
+process.exitCode = (await (isPartial ? runFiles(selectFiles(), grep) : runEverything())) ? 0 : 1;

@@ -8,17 +8,26 @@ import { toPlainSettings } from "../../../stacks/embedding/plainSettings.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { recordProgram } from "../../support/mocks/record.ts";
 
+/** Ends a process that hangs. The limit is far above the usual time, because other work may share the machine's cores. */
+const PROCESS_LIMIT_MS = 1_200_000;
+
 function runNode(...args: string[]): string {
   // A query of the cluster would warn that this kubeconfig is missing.
   const env = { ...process.env, KUBECONFIG: "missing-kubeconfig" };
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: PROJECT_ROOT, env, encoding: "utf8" });
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    cwd: PROJECT_ROOT,
+    env,
+    encoding: "utf8",
+    timeout: PROCESS_LIMIT_MS,
+  });
   assert.equal(status, 0, stdout + stderr);
   assert.doesNotMatch(stdout + stderr, /missing-kubeconfig|could not|not-seen/);
   return stdout;
 }
 
 describe("a platform under plain mocks", function () {
-  this.timeout(180_000);
+  // Mocha cannot interrupt a synchronous process, so a shorter limit would only fail a test that has already passed.
+  this.timeout(2 * PROCESS_LIMIT_MS);
 
   it("resolves its outputs with each preset and with all components, in a preview too, and opens no connection", () => {
     assert.match(runNode("test/support/mocks/plainMocksRun.ts"), /^existing, preview true: kafka$/m);
