@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the quick start of one commit from a fresh clone and empty caches. It must run as root on a machine that can
-# run the local cluster without Docker, and on which that cluster is down. docs/performance.md has the results.
+# run the local cluster without Docker, and on which that cluster is down. bench/results.md has the results.
 #
 #   bench/coldStart.sh <commit> [--without-conda]
 set -euo pipefail

@@ -4,6 +4,7 @@
 #   class    `always` runs in every CI run. `rotation` runs if a change selects it, or when its turn comes.
 #            `release` takes too long for CI, and runs before each release. `manual` needs software that CI cannot install.
 #   folders  A change in one of these folders or files selects the test file. So does a change of the test file itself.
+#            After such a change, the file must pass again before a release.
 #   last     The last recorded run, on two cores. Do not edit it, because the commands that run the tests write it.
 
 cluster/underLoad:
@@ -20,11 +21,13 @@ engine/released:
   last: {passed: 3, seconds: 123, date: 2027-01-08, commit: 015cb56d}
 clouds/trials:
   class: always
+  folders: [test/support/trials]
 engine/jars:
   class: always
   last: {passed: 3, seconds: 17, date: 2027-01-08, commit: 015cb56d}
 engine/site:
   class: always
+  folders: [site, docs]
   last: {passed: 3, seconds: 21, date: 2027-01-08, commit: 015cb56d}
 clouds/autoscaler:
   class: rotation

@@ -45,7 +45,7 @@ function findEntry(plan: readonly PlanEntry[], name: string): PlanEntry {
 }
 
 /** Without a history, this is the oldest commit among the first class's results in the plan. */
-function findLastTestedCommit(root: string, plan: readonly PlanEntry[], history: CiHistory): string | undefined {
+export function findLastTestedCommit(root: string, plan: readonly PlanEntry[], history: CiHistory): string | undefined {
   const recorded = plan.flatMap((entry) =>
     entry.class === "always" && isCleanPass(entry.last) ? [entry.last.commit] : [],
   );

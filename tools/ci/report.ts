@@ -21,6 +21,8 @@ export interface CiReport {
   readonly skipped: ScheduledEntry[];
   /** The entries that were not part of the run. */
   readonly unscheduled: readonly PlanEntry[];
+  /** The lines that describe how much the change adds. */
+  readonly changeSize: readonly string[];
 }
 
 export const isMandatory = ({ reason }: ScheduledEntry): boolean => reason === "always" || reason === "named";
@@ -41,13 +43,15 @@ function describeFailures({ title, failed, tests }: StepResult): string[] {
 
 /** The failures and the counts come last, because a reader may see only the end of the output. */
 export function formatReport(report: CiReport, seconds: number): string {
-  const { steps, retried, skipped, unscheduled } = report;
+  const { steps, retried, skipped, unscheduled, changeSize } = report;
   const names = (matches: (scheduled: ScheduledEntry) => boolean): string[] => {
     const found = skipped.filter(matches).map(({ entry }) => entry.name);
     return found.length > 0 ? [`  ${found.join(" ")}`] : [];
   };
   const notRun = [...skipped.map(({ entry }) => entry), ...unscheduled];
   return [
+    "",
+    ...changeSize,
     ...section(
       `Durations, ${seconds} s in total:`,
       steps.map((step) => `${String(step.seconds).padStart(6)} s  ${step.title}`),

@@ -2,11 +2,12 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { countTestResults, loadTestResults } from "../../test/support/reporting/results.ts";
-import { gitOutput } from "../testPlan/git.ts";
-import { readPlan, recordRun, tierOf } from "../testPlan/plan.ts";
+import { gitOutput, isCommit } from "../testPlan/git.ts";
+import { readPlan, tierOf } from "../testPlan/plan.ts";
 import { type CommandLine, runCommand } from "../testPlan/runCommand.ts";
-import { runEntry } from "../testPlan/runEntry.ts";
-import { chooseEntries, type EntryChoice } from "./chooseEntries.ts";
+import { recordResults, runEntry } from "../testPlan/runEntry.ts";
+import { describeChangeSize } from "./changeSize.ts";
+import { chooseEntries, type EntryChoice, findLastTestedCommit } from "./chooseEntries.ts";
 import { readHistory, rememberPassedCommit, rememberRun } from "./history.ts";
 import { type CiReport, countFailures, formatReport, isMandatory, type StepResult } from "./report.ts";
 import type { ScheduledEntry } from "./schedule.ts";
@@ -46,14 +47,17 @@ const LOST_RECORDS = /acknowledged records: [1-9]\d* lost/;
 /** @returns the exit code */
 export async function runCi(options: CiOptions): Promise<number> {
   const plan = readPlan(options.root);
-  const schedule = chooseEntries(plan, readHistory(options.historyFile), options);
+  const history = readHistory(options.historyFile);
+  const schedule = chooseEntries(plan, history, options);
   if (options.list) {
     for (const { entry, reason, expectedSeconds } of schedule)
       console.log(`${reason.padEnd(8)} ${String(expectedSeconds).padStart(5)} s  ${entry.name}`);
     return 0;
   }
   const unscheduled = plan.filter(({ name }) => !schedule.some(({ entry }) => entry.name === name));
-  return await new CiRun(options, { steps: [], retried: [], skipped: [], unscheduled }).run(schedule);
+  const base = options.base ?? findLastTestedCommit(options.root, plan, history);
+  const changeSize = base !== undefined && isCommit(options.root, base) ? describeChangeSize(options.root, base) : [];
+  return await new CiRun(options, { steps: [], retried: [], skipped: [], unscheduled, changeSize }).run(schedule);
 }
 
 class CiRun {
@@ -163,7 +167,7 @@ class CiRun {
       limitSeconds: this.#timeLeft(),
     });
     rememberRun(historyFile, entry.name, run);
-    if (record) recordRun(root, entry.name, run);
+    if (record) recordResults(root, entry.name, run);
     if (run.failed === undefined) {
       this.#pace.actual += run.seconds;
       this.#pace.expected += expectedSeconds;

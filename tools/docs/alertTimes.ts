@@ -19,6 +19,7 @@ export interface FalseAlarmCheckPeriod {
 }
 
 export interface AlertMeasurements {
+  readonly commit: string;
   /** The number of seconds for which a fault had to last before an alert fired. */
   readonly forSeconds: number;
   /** The age in minutes at which the last backup counted as too old. */
@@ -31,7 +32,7 @@ export interface AlertMeasurements {
 export const ALERT_MEASUREMENTS_FILE = join(import.meta.dirname, "alertTimes.json");
 
 export function renderAlertTimesTable(): string {
-  const { forSeconds, maxBackupAgeMinutes, scrapeIntervalSeconds, quietPeriods, latencies } = JSON.parse(
+  const { commit, forSeconds, maxBackupAgeMinutes, scrapeIntervalSeconds, quietPeriods, latencies } = JSON.parse(
     readFileSync(ALERT_MEASUREMENTS_FILE, "utf8"),
   ) as AlertMeasurements;
   const faultRows = latencies.map(({ cause, alert, secondsToFire, secondsToResolve }) => [
@@ -41,9 +42,9 @@ export function renderAlertTimesTable(): string {
     `${secondsToResolve} s`,
   ]);
   const quietRows = quietPeriods.map(({ cause, minutes }) => [cause, `${minutes} min`]);
-  return `The following times were measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. To keep the run short,
-\`for\` was ${forSeconds} seconds, the scrape interval was ${scrapeIntervalSeconds} seconds, and a backup counted as too old after ${maxBackupAgeMinutes} minutes. With longer settings,
-alerts take longer to fire. The faults raised no other critical alert.
+  return `The following times were measured with \`npm run alerts\` at commit \`${commit}\`, on three brokers with a real Prometheus and Alertmanager.
+To keep the run short, \`for\` was ${forSeconds} seconds, the scrape interval was ${scrapeIntervalSeconds} seconds, and a backup counted as too old after ${maxBackupAgeMinutes} minutes.
+With longer settings, alerts take longer to fire. The faults raised no other critical alert.
 
 ${renderMarkdownTable(["Fault", "Alert", "Fires after", "Resolves after"], faultRows)}
 

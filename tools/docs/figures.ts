@@ -1,5 +1,5 @@
 /**
- * Fills in the figures of docs/performance.md and docs/reliability.md. They come from bench/results.md and
+ * Fills in the figures of README.md, docs/performance.md and docs/reliability.md. They come from bench/results.md and
  * test/reliability.md, which `npm run bench` and `npm run reliability` write.
  */
 import { readFileSync } from "node:fs";
@@ -94,6 +94,9 @@ interface EventResult {
   /** The number of records that were lost, duplicated or out of order. */
   readonly damaged: number;
   readonly gapSeconds: number;
+  /** The commit, in backticks. */
+  readonly commit: string;
+  readonly commitDate: string;
 }
 
 function parseEventResults(page: string): EventResult[] {
@@ -102,11 +105,15 @@ function parseEventResults(page: string): EventResult[] {
     const [acknowledged = 0, lost = 0, duplicated = 0, outOfOrder = 0, gapSeconds = 0] = cells.map((cell) =>
       Number.parseFloat(cell),
     );
-    return { event, acknowledged, damaged: lost + duplicated + outOfOrder, gapSeconds };
+    const [commit = "", commitDate = ""] = cells.slice(-2);
+    return { event, acknowledged, damaged: lost + duplicated + outOfOrder, gapSeconds, commit, commitDate };
   });
 }
 
 const formatSeconds = (seconds: number): string => `${seconds.toFixed(1)} s`;
+
+const oldestCommit = (results: readonly EventResult[]): string =>
+  results.toSorted((a, b) => a.commitDate.localeCompare(b.commitDate))[0]?.commit ?? "";
 
 const resultsOf = (page: string, events: readonly string[]): EventResult[] =>
   parseEventResults(page)
@@ -116,23 +123,28 @@ const resultsOf = (page: string, events: readonly string[]): EventResult[] =>
 export function renderReliabilityHeadline(page: string): string {
   const results = parseEventResults(page).filter(({ event }) => event !== RECOVERY_EVENT);
   const failures = results.filter(({ damaged }) => damaged > 0).length;
-  return failures === 0
-    ? `In ${results.length} events under load, no acknowledged record was lost, duplicated or reordered.`
-    : `In ${failures} of ${results.length} events under load, acknowledged records were lost, duplicated or reordered.`;
+  const outcome =
+    failures === 0
+      ? `In ${results.length} events under load, no acknowledged record was lost, duplicated or reordered.`
+      : `In ${failures} of ${results.length} events under load, acknowledged records were lost, duplicated or reordered.`;
+  return wrapParagraphs(`${outcome} The oldest of these results was measured at commit ${oldestCommit(results)}.`);
 }
 
 export function renderEventGroupsTable(page: string): string {
   const rows = Object.values(EVENT_GROUPS).flatMap(({ title, events }) => {
-    const gaps = resultsOf(page, events).map(({ gapSeconds }) => gapSeconds);
-    return gaps.length === 0 ? [] : [[title, String(gaps.length), formatSeconds(Math.max(...gaps))]];
+    const results = resultsOf(page, events);
+    const gaps = results.map(({ gapSeconds }) => gapSeconds);
+    return gaps.length === 0
+      ? []
+      : [[title, String(gaps.length), formatSeconds(Math.max(...gaps)), oldestCommit(results)]];
   });
-  return renderMarkdownTable(["Kind of event", "Events", "Longest gap"], rows);
+  return renderMarkdownTable(["Kind of event", "Events", "Longest gap", "Oldest commit"], rows);
 }
 
 const renderEventsTable = (page: string, events: readonly string[]): string =>
   renderMarkdownTable(
-    ["Event", "Longest gap"],
-    resultsOf(page, events).map(({ event, gapSeconds }) => [event, formatSeconds(gapSeconds)]),
+    ["Event", "Longest gap", "Commit"],
+    resultsOf(page, events).map(({ event, gapSeconds, commit }) => [event, formatSeconds(gapSeconds), commit]),
   );
 
 export function renderRecoveryResult(page: string): string {
@@ -143,14 +155,44 @@ export function renderRecoveryResult(page: string): string {
     result.damaged === 0
       ? `All ${records} were restored, once each and in order.`
       : `It lost, duplicated or reordered ${result.damaged} of ${records}.`;
-  return wrapParagraphs(`The recovery took ${formatSeconds(result.gapSeconds)}. ${outcome}`);
+  return wrapParagraphs(`The recovery took ${formatSeconds(result.gapSeconds)} at commit ${result.commit}. ${outcome}`);
+}
+
+/** Returns the row of README's table for one measurement of bench/results.md. */
+function renderHeadlineRow(results: string, title: string, name: string, measurement: string): string[] {
+  const section = requireSection(results, name);
+  if (section.startsWith(NOT_MEASURED)) return [title, NOT_MEASURED, "–"];
+  const [, figure] = tableRows(renderUserFigures(section)).find(([what]) => what === measurement) ?? [];
+  const [, commit, processor] = /at commit (`\w+`), on \d+ cores \((.+)\)/.exec(section.replaceAll("\n", " ")) ?? [];
+  if (figure === undefined || commit === undefined)
+    throw new Error(`expected "${measurement}" and a commit in the section ${name} of bench/results.md`);
+  return [title, figure, `${commit}, ${processor?.replaceAll("(R)", "") ?? ""}`];
+}
+
+function renderReadmeFigures(): string {
+  const row = (title: string, name: string, measurement: string): string[] =>
+    renderHeadlineRow(benchResults(), title, name, measurement);
+  const table = renderMarkdownTable(
+    ["Task", "Time", "Commit and processor"],
+    [
+      row(
+        "A team [requests a topic](docs/teams.md#requests-by-configmap), until the topic is usable",
+        "team-request",
+        "A topic that a team requests until it is usable",
+      ),
+      row("`up` creates a topic, until the topic is usable", "edit", "A new topic until it is usable"),
+      row("`up` restarts three brokers, until the command exits", "roll", "The whole command"),
+    ],
+  );
+  return `${renderReliabilityHeadline(eventResults())}\n\n${table}`;
 }
 
 const benchResults = (): string => readPage("bench/results.md");
 const eventResults = (): string => readPage("test/reliability.md");
 
-/** The renderers of the generated sections, by page and marker name. */
+/** The renderers of the generated sections, by the page's path from docs/ and by marker name. */
 export const FIGURE_SECTIONS: Readonly<Record<string, Readonly<Record<string, () => string>>>> = {
+  "../README.md": { figures: renderReadmeFigures },
   "performance.md": Object.fromEntries(
     PUBLISHED_BENCHMARKS.map((name) => [name, () => renderUserFigures(requireSection(benchResults(), name))]),
   ),

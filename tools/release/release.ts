@@ -6,8 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseChangelog, UNRELEASED_HEADING } from "../../cli/release/changelog.ts";
 import { runGit } from "../../cli/release/run.ts";
-import { assertTrialsPassed } from "../testPlan/trialResults.ts";
-import { assertTestedSincePreviousRelease } from "./gate.ts";
+import { assertGatePasses } from "./gate.ts";
 
 interface Manifest {
   version: string;
@@ -69,9 +68,8 @@ export async function createRelease(cwd: string, version: string): Promise<strin
     throw new Error(`The tag ${tag} exists on another commit, and a release never changes. Choose a higher version.`);
   }
   if (!isCommitted) assertReleasable(cwd, version);
-  assertTestedSincePreviousRelease(cwd);
-  // The release's own commit changes only the version, which no trial can have seen.
-  assertTrialsPassed(cwd, (await gitInProject("log", "-1", "--format=%s")) === subject ? "HEAD~" : "HEAD");
+  // The release's own commit changes only the version, which no test can have seen.
+  assertGatePasses(cwd, (await gitInProject("log", "-1", "--format=%s")) === subject ? "HEAD~" : "HEAD");
   if (!isCommitted) await commitRelease(cwd, version, subject);
   // By default git would drop the entry's headings as comments.
   await gitInProject(

@@ -4,8 +4,10 @@ import { PLAN_FILE } from "./plan.ts";
 
 export const TRIAL_RESULTS_FILE = "test/trials.yaml";
 
+export const EVENT_RESULTS_FILE = "test/reliability.md";
+
 /** The files to which a run writes its own results. A change to them is not a change to the code under test. */
-const RESULT_FILES = [PLAN_FILE, TRIAL_RESULTS_FILE, "tools/docs/alertTimes.json"];
+const RESULT_FILES = [PLAN_FILE, TRIAL_RESULTS_FILE, EVENT_RESULTS_FILE, "tools/docs/alertTimes.json"];
 
 export interface CheckoutState {
   readonly commit: string;

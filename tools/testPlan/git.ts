@@ -1,6 +1,18 @@
 /** The questions that the test plan asks git. */
 import { execFileSync, spawnSync } from "node:child_process";
 
+/** Git's pathspecs for everything but the product. A change of these paths cannot change what the product does. */
+export const OUTSIDE_PRODUCT = [
+  ":!test",
+  ":!docs",
+  ":!site",
+  ":!bench",
+  ":!tools/docs",
+  ":!tools/testPlan",
+  ":!tools/ci",
+  ":!*.md",
+];
+
 export const gitOutput = (root: string, ...args: string[]): string =>
   execFileSync("git", args, { cwd: root, encoding: "utf8", maxBuffer: 2 ** 26 }).trim();
 

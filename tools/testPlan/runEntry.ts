@@ -2,6 +2,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { publishEvents } from "../../test/support/reporting/reliability.ts";
 import {
   countTestResults,
   loadTestResults,
@@ -9,12 +10,12 @@ import {
   saveTestResults,
 } from "../../test/support/reporting/results.ts";
 import { readCheckoutState } from "./checkoutState.ts";
-import { mochaPatternOf, type PlanEntry, type TestRun, tierOf } from "./plan.ts";
+import { mochaPatternOf, type PlanEntry, recordRun, type TestRun, tierOf } from "./plan.ts";
 import { runCommand } from "./runCommand.ts";
 
 const MOCHA = join(import.meta.dirname, "../../node_modules/mocha/bin/mocha.js");
 
-/** The tiers that `npm run release` waits for, because a CI run has time for only some of their files. */
+/** The tiers whose files take minutes each, and that have their own command to run and record them. */
 export const LONG_TIERS: readonly string[] = ["endurance", "kind"];
 
 export interface EntryOutcome {
@@ -26,6 +27,12 @@ export interface RunEntryOptions {
   readonly mochaArguments?: readonly string[];
   /** The run is stopped after this time, and counts as failed. */
   readonly limitSeconds?: number;
+}
+
+/** Writes the result of a run to the plan, and its events under load to test/reliability.md. */
+export function recordResults(root: string, name: string, run: TestRun): void {
+  recordRun(root, name, run);
+  publishEvents(root);
 }
 
 /** @throws InterruptedError if the user interrupts the run, because such a run shows nothing about the file */

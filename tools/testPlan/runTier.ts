@@ -1,17 +1,8 @@
 /** Runs the files of one tier one after the other, and records each result as soon as its file has ended. */
 import { basename } from "node:path";
 import { isAncestor, isCommit } from "./git.ts";
-import {
-  isCleanPass,
-  PLAN_FILE,
-  type PlanEntry,
-  readPlan,
-  recordRun,
-  shortNameOf,
-  TestPlanUsageError,
-  tierOf,
-} from "./plan.ts";
-import { runEntry } from "./runEntry.ts";
+import { isCleanPass, PLAN_FILE, type PlanEntry, readPlan, shortNameOf, TestPlanUsageError, tierOf } from "./plan.ts";
+import { recordResults, runEntry } from "./runEntry.ts";
 
 export interface TierOptions {
   /** The checkout whose tests are run. */
@@ -42,7 +33,7 @@ export async function runTier(options: TierOptions): Promise<number> {
     const { run } = await runEntry(root, entry, { mochaArguments });
     total.passed += run.passed;
     total.failed += run.failed ?? 0;
-    if (mochaArguments.length === 0) recordRun(root, entry.name, run);
+    if (mochaArguments.length === 0) recordResults(root, entry.name, run);
   }
   if (mochaArguments.length > 0) console.log(`\n${PLAN_FILE} was not changed, because options for mocha were given.`);
   console.log(`\n${total.passed} passed, ${total.failed} failed`);

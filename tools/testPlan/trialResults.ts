@@ -8,7 +8,7 @@ import { parse, stringify } from "yaml";
 import { z } from "zod";
 import { LEVEL_NAMES, type LevelName } from "../../test/support/trials/steps.ts";
 import { readCheckoutState, TRIAL_RESULTS_FILE } from "./checkoutState.ts";
-import { gitOutput, isCommit } from "./git.ts";
+import { gitOutput, isCommit, OUTSIDE_PRODUCT } from "./git.ts";
 
 const sequenceSchema = z.strictObject({
   level: z.enum(LEVEL_NAMES),
@@ -27,9 +27,6 @@ const resultsSchema = z.strictObject({
 });
 
 export type RecordedSequence = z.infer<typeof sequenceSchema>;
-
-/** A change of these paths cannot change what the product does in a trial. */
-const OUTSIDE_PRODUCT = [":!test", ":!docs", ":!site", ":!bench", ":!tools/docs", ":!tools/testPlan", ":!*.md"];
 
 export const readTrialResults = (root: string): z.infer<typeof resultsSchema> =>
   resultsSchema.parse(parse(readFileSync(join(root, TRIAL_RESULTS_FILE), "utf8")));
@@ -76,27 +73,23 @@ export function startRecording(root: string): (sequence: Omit<RecordedSequence, 
   };
 }
 
-/** @throws Error with the commands that take the missing steps, or that repeat the failed sequences */
-export function assertTrialsPassed(root: string, revision: string): void {
+/** Returns the commands that take the missing steps or repeat the failed sequences, or undefined if the run is complete. */
+export function describeMissingTrials(root: string, revision: string): string | undefined {
   const { requiredSteps, sequences } = readTrialResults(root);
   const current = selectSameProduct(root, sequences, revision);
   const command = (level: LevelName, flags: string): string => `  npm run test:trials -- --level ${level} ${flags}`;
   const repeats = current
     .filter(({ failed }) => failed)
     .map(({ level, seed, steps }) => command(level, `--seed ${seed} --steps ${steps}`));
-  if (repeats.length > 0) {
-    throw new Error(
-      `${TRIAL_RESULTS_FILE}: found failed sequences, expected none. Repeat them, and fix their cause:\n${repeats.join("\n")}`,
-    );
-  }
+  if (repeats.length > 0)
+    return `${TRIAL_RESULTS_FILE}: found failed sequences, expected none. Repeat them, and fix their cause:\n${repeats.join("\n")}`;
   const runs = LEVEL_NAMES.flatMap((level) => {
     const missing = (requiredSteps[level] ?? 0) - countPassedSteps(current.filter((run) => run.level === level));
     return missing > 0 ? [command(level, `--steps ${missing} --record`)] : [];
   });
-  if (runs.length > 0) {
-    throw new Error(
-      `${TRIAL_RESULTS_FILE}: found too few steps since the last change of the product. ` +
-        `Take the missing steps, and commit ${TRIAL_RESULTS_FILE}:\n${runs.join("\n")}`,
-    );
-  }
+  if (runs.length === 0) return undefined;
+  return (
+    `${TRIAL_RESULTS_FILE}: found too few steps since the last change of the product. ` +
+    `Take the missing steps, and commit ${TRIAL_RESULTS_FILE}:\n${runs.join("\n")}`
+  );
 }

@@ -1,10 +1,13 @@
 /** Measures how long alerts take to fire and to resolve, for the table that tools/docs/alertTimes.ts generates. */
+
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import type { AlertName } from "../../../components/monitoring/alerts/catalogue.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { ALERT_MEASUREMENTS_FILE, type AlertLatency, type AlertMeasurements } from "../../../tools/docs/alertTimes.ts";
+import { readCheckoutState } from "../../../tools/testPlan/checkoutState.ts";
 import { pollUntil } from "../cluster/kube.ts";
+import { projectPath } from "../paths.ts";
 import type { AlertWatch, FiredAlert } from "./alertWatch.ts";
 
 export interface AlertCause {
@@ -87,6 +90,11 @@ export async function timeAlerts(watch: AlertWatch, causes: readonly AlertCause[
 
 const NEVER: FiredAlert = { alert: "", severity: "", from: 0, until: undefined };
 
-export const writeAlertTimes = (times: AlertMeasurements): void => {
-  writeFileSync(ALERT_MEASUREMENTS_FILE, `${JSON.stringify(times, null, 2)}\n`);
+export const writeAlertTimes = (times: Omit<AlertMeasurements, "commit">): void => {
+  const { commit, changes } = readCheckoutState(projectPath());
+  if (changes !== "") {
+    console.log("The times are not recorded, because the checkout has uncommitted changes.");
+    return;
+  }
+  writeFileSync(ALERT_MEASUREMENTS_FILE, `${JSON.stringify({ commit, ...times }, null, 2)}\n`);
 };

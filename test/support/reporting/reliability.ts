@@ -1,16 +1,17 @@
 /**
  * Records what clients saw during the events that the pod tests cause. Each event leaves one file in dist/reliability.
- * `npm run reliability` writes these files into test/reliability.md, and keeps the rows of the events that did not run.
+ * A recorded run or `npm run reliability` then moves these files into test/reliability.md, whose other rows stay.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type EventName, isKnownEvent } from "../../../tools/docs/reliabilityEvents.ts";
 import { upsertMarkedTableRows } from "../../../tools/docs/table.ts";
+import { EVENT_RESULTS_FILE, readCheckoutState } from "../../../tools/testPlan/checkoutState.ts";
+import { gitOutput } from "../../../tools/testPlan/git.ts";
 import type { LoadReport } from "../clients/load.ts";
 import { projectPath } from "../paths.ts";
 
-const folder = projectPath("dist", "reliability");
-const page = projectPath("test", "reliability.md");
+const EVENTS_FOLDER = "dist/reliability";
 
 /** A row of the page. */
 export interface ReliabilityEvent {
@@ -20,13 +21,20 @@ export interface ReliabilityEvent {
   readonly duplicates: number;
   readonly outOfOrder: number;
   readonly longestGapMs: number;
+  readonly commit: string;
+  /** In UTC, such as `2027-01-09 20:15`. The pages use it to find the oldest commit without git. */
+  readonly commitDate: string;
 }
 
-/** Saves the result of an event for `npm run reliability`. */
+/** Saves the result of an event, unless the checkout has uncommitted changes, because it then describes no commit. */
 export function recordEvent(
   event: EventName,
   report: Pick<LoadReport, "acknowledged" | "lost" | "duplicates" | "outOfOrder" | "longestGapMs">,
 ): void {
+  const { commit, changes } = readCheckoutState(projectPath());
+  if (changes !== "") return;
+  const commitTime = new Date(gitOutput(projectPath(), "show", "--no-patch", "--format=%cI", commit));
+  const folder = projectPath(EVENTS_FOLDER);
   const { acknowledged, lost, duplicates, outOfOrder, longestGapMs } = report;
   const row: ReliabilityEvent = {
     event,
@@ -35,6 +43,8 @@ export function recordEvent(
     duplicates: duplicates.length,
     outOfOrder: outOfOrder.length,
     longestGapMs,
+    commit,
+    commitDate: commitTime.toISOString().slice(0, 16).replace("T", " "),
   };
   mkdirSync(folder, { recursive: true });
   writeFileSync(
@@ -51,24 +61,30 @@ export function recordEvent(
 
 /** Returns the page with the rows of these events added or updated. */
 export function pageWithEvents(text: string, events: readonly ReliabilityEvent[]): string {
-  const rows = events.map(({ event, acknowledged, lost, duplicates, outOfOrder, longestGapMs }) => [
+  const rows = events.map(({ event, acknowledged, lost, duplicates, outOfOrder, longestGapMs, commit, commitDate }) => [
     event,
     ...[acknowledged, lost, duplicates, outOfOrder].map(String),
     `${(longestGapMs / 1000).toFixed(1)} s`,
+    `\`${commit}\``,
+    commitDate,
   ]);
   const head = [
-    "| Event | Acknowledged | Lost | Duplicated | Out of order | Longest gap |",
-    "|---|---|---|---|---|---|",
+    "| Event | Acknowledged | Lost | Duplicated | Out of order | Longest gap | Commit | Commit date |",
+    "|---|---|---|---|---|---|---|---|",
   ] as const;
   return upsertMarkedTableRows(text, "events", head, rows);
 }
 
-if (import.meta.main) {
-  const files = existsSync(folder) ? readdirSync(folder) : [];
-  const recorded = files.map((file) => JSON.parse(readFileSync(join(folder, file), "utf8")) as ReliabilityEvent);
-  const events = recorded.filter(({ event }) => isKnownEvent(event));
-  for (const { event } of recorded.filter((row) => !events.includes(row)))
-    console.log(`Skipped "${event}", because no test records that event any more.`);
+/** @returns the number of events that were written to the page */
+export function publishEvents(root: string): number {
+  const [folder, page] = [join(root, EVENTS_FOLDER), join(root, EVENT_RESULTS_FILE)];
+  if (!existsSync(folder)) return 0;
+  const events = readdirSync(folder)
+    .map((file) => JSON.parse(readFileSync(join(folder, file), "utf8")) as ReliabilityEvent)
+    .filter(({ event }) => isKnownEvent(event));
   writeFileSync(page, pageWithEvents(readFileSync(page, "utf8"), events));
-  console.log(`test/reliability.md: ${events.length} events.`);
+  rmSync(folder, { recursive: true });
+  return events.length;
 }
+
+if (import.meta.main) console.log(`${EVENT_RESULTS_FILE}: updated ${publishEvents(projectPath())} events.`);

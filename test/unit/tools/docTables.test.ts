@@ -32,6 +32,8 @@ const event: ReliabilityEvent = {
   duplicates: 0,
   outOfOrder: 0,
   longestGapMs: 1234,
+  commit: "aaaaaaaa",
+  commitDate: "2027-01-02 10:00",
 };
 
 describe("tables that measurements write", () => {
@@ -52,7 +54,10 @@ describe("tables that measurements write", () => {
   });
 
   it("show an event's acknowledged, lost and duplicated records and its longest gap", () => {
-    assert.match(pageWithEvents(PAGE, [event]), /^\| b \| 5 \| 0 \| 0 \| 0 \| 1\.2 s \|$/m);
+    assert.match(
+      pageWithEvents(PAGE, [event]),
+      /^\| b \| 5 \| 0 \| 0 \| 0 \| 1\.2 s \| `aaaaaaaa` \| 2027-01-02 10:00 \|$/m,
+    );
   });
 });
 
@@ -65,16 +70,23 @@ describe("the figures of docs/reliability.md", () => {
     );
   const page = pageWith(
     { event: first },
-    { event: second, longestGapMs: 10_500 },
+    { event: second, longestGapMs: 10_500, commit: "bbbbbbbb", commitDate: "2027-01-01 10:00" },
     { event: RECOVERY_EVENT, longestGapMs: 81_000 },
   );
 
   it("leave the recovery out of the events under load", () => {
     assert.match(renderReliabilityHeadline(page), /^In 2 events under load, no acknowledged record was lost/);
     assert.deepEqual(renderEventGroupsTable(page).split("\n").slice(2), [
-      `| ${EVENT_GROUPS.switchover.title} | 2 | 10.5 s |`,
+      `| ${EVENT_GROUPS.switchover.title} | 2 | 10.5 s | \`bbbbbbbb\` |`,
     ]);
-    assert.match(renderRecoveryResult(page), /^The recovery took 81\.0 s\. All 5 archived records were restored/);
+    assert.match(
+      renderRecoveryResult(page),
+      /^The recovery took 81\.0 s at commit `aaaaaaaa`\. All 5 archived records were restored/,
+    );
+  });
+
+  it("state the oldest commit of the events", () => {
+    assert.match(renderReliabilityHeadline(page), /at\scommit\s`bbbbbbbb`/);
   });
 
   it("do not claim that nothing was lost if a test recorded a loss", () => {

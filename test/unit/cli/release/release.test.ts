@@ -118,7 +118,7 @@ describe("releases", function () {
       assert.equal(await createRelease(cwd, "0.9.0"), "v0.9.0 exists already.");
     });
 
-    it("refuses until every endurance and kind file has passed since the previous release", async () => {
+    it("refuses until every test file has passed since the previous release", async () => {
       const passAt = async (revision: string, extra: object = {}) => ({
         class: "rotation",
         last: { passed: 1, seconds: 1, date: "2026-01-01", commit: await own("rev-parse", revision), ...extra },
@@ -135,15 +135,43 @@ describe("releases", function () {
         "endurance/edited": await passAt("HEAD", { modified: true }),
         "kind/new": { class: "rotation" },
         "cluster/other": { class: "rotation" },
+        "engine/byHand": { class: "manual" },
       };
       await commit({ "test/plan.yaml": plan });
       const head = await own("rev-parse", "HEAD");
       await assert.rejects(
         createRelease(cwd, "0.10.0"),
-        /since the release v0\.9\.0.*\n {2}npm run test:endurance -- old onRelease failed edited\n {2}npm run test:kind -- new$/,
+        /since the release v0\.9\.0.*\n {2}npm run test:endurance -- old onRelease failed edited\n {2}npm run test:kind -- new\n {2}\.ci\/run --record cluster\/other$/,
       );
       assert.equal(await own("rev-parse", "HEAD"), head);
       await commit({ "test/plan.yaml": Object.fromEntries(Object.keys(plan).map((name) => [name, fresh])) });
+      assert.equal(await createRelease(cwd, "0.10.0"), "Tagged v0.10.0.");
+    });
+
+    it("refuses a pass from before the last change of the test, of its folders, or of the product if it has none", async () => {
+      const last = { passed: 1, seconds: 1, date: "2026-01-01", commit: await own("rev-parse", "HEAD") };
+      const plan = {
+        "endurance/changedFolder": { class: "rotation", folders: ["components/a"], last },
+        "endurance/otherFolder": { class: "rotation", folders: ["components/ab"], last },
+        "endurance/edited": { class: "rotation", folders: ["components/b"], last },
+        "endurance/wholeProduct": { class: "release", folders: ["components/b"], last },
+      };
+      await commit({ "test/plan.yaml": plan, "components/a/index.ts": "", "test/endurance/edited.test.ts": "" });
+      await assert.rejects(createRelease(cwd, "0.10.0"), /test:endurance -- changedFolder edited wholeProduct$/);
+    });
+
+    it("refuses a figure that is older than the previous release", async () => {
+      const old = await own("rev-parse", "--short=8", "HEAD");
+      await commit({ "released.txt": "" });
+      await own("tag", "v0.9.0");
+      const released = await own("rev-parse", "--short=8", "HEAD");
+      const pages = (id: string) => ({
+        "README.md": `It took 1 s at commit \`${released}\`.\nIt took 2 s at\ncommit \`${id}\`.`,
+        "test/reliability.md": `| Event | 1 s | \`${id}\` | 2026-01-01 10:00 |`,
+      });
+      await commit(pages(old));
+      await assert.rejects(createRelease(cwd, "0.10.0"), /:\n {2}README.md, line 2\n {2}test\/reliability.md, line 1$/);
+      await commit(pages(released));
       assert.equal(await createRelease(cwd, "0.10.0"), "Tagged v0.10.0.");
     });
 
