@@ -1,4 +1,4 @@
-# Makes this folder a package for programs in YAML, Python and Go: see docs/languages.md. Pulumi starts `main` of package.json.
+# Makes this folder a package for programs in YAML, Python and Go: see docs/package.md#from-yaml-python-and-go. Pulumi starts `main` of package.json.
 runtime:
   name: nodejs
   options:

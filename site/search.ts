@@ -27,7 +27,7 @@ const processTerm = (word: string): string | null => {
 
 /** Ranks the guides above the reference pages and reports, which mention nearly every term. */
 const boostDocument = (id: string): number =>
-  /\/(?:settings|rules|command-reference|objects|glossary|tested|limitations|performance|reliability|compared-with-strimzi)\.html|\/#/.test(
+  /\/(?:settings|rules|command-reference|objects|glossary|tested|limitations|performance|reliability|compared-with-strimzi|contents)\.html|\/#/.test(
     id,
   )
     ? 0.4

@@ -1,4 +1,4 @@
-/** Derives the sidebar from the index of the manual, docs/README.md. */
+/** Derives the sidebar from the table of contents, docs/contents.md. */
 import { type Repository, siteLink } from "./links.ts";
 
 export interface SidebarGroup {
@@ -15,7 +15,7 @@ export function sidebarFromIndex(index: string, repository: Repository): Sidebar
       text: section.replace(/\n.*/s, "").trim(),
       collapsed: position > 0,
       items: [...section.matchAll(/^\| \[(.+?)\]\((.+?)\)/gm)].flatMap(([, text = "", target = ""]) => {
-        const link = siteLink(target, "README.md", repository);
+        const link = siteLink(target, "contents.md", repository);
         return link === undefined ? [] : [{ text, link }];
       }),
     }))

@@ -5,7 +5,7 @@
 #    - the variable PULUMI_BACKEND_URL, and on Pulumi Cloud the variable PULUMI_ORGANIZATION
 #    - the secret PULUMI_ACCESS_TOKEN or PULUMI_CONFIG_PASSPHRASE
 #    - the secret KUBECONFIG, for a read-only account. docs/platforms/permissions.md of kafka-platform has its role. If comments
-#      should list the affected clients, add the role in docs/affected-clients.md, which lets the account act as Kafka's admin.
+#      should list the affected clients, add the role in docs/plans.md#who-is-affected-by-a-change, which lets the account act as Kafka's admin.
 # 2. If the state is in a bucket, or the stack creates a bucket or role on AWS, add the cloud's login to .github/actions/setup.
 # 3. Set the repository variable PREVIEW_PULL_REQUESTS to true.
 #

@@ -72,7 +72,7 @@ export default defineConfig({
     config: (markdown) => markdown.use(translateLinks).use(renderCode),
   },
   themeConfig: {
-    sidebar: sidebarFromIndex(readFileSync(join(repository.folder, "docs", "README.md"), "utf8"), repository),
+    sidebar: sidebarFromIndex(readFileSync(join(repository.folder, "docs", "contents.md"), "utf8"), repository),
     outline: [2, 3],
     search: { provider: "local", options: { miniSearch: MINI_SEARCH } },
   },

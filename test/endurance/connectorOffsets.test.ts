@@ -1,6 +1,6 @@
 /**
  * Runs Debezium with two tables, a router and heartbeats under ACLs, and two sinks with their own client settings. Then it
- * stops connectors and changes their offsets, as docs/connector-offsets.md describes.
+ * stops connectors and changes their offsets, as docs/connect.md describes.
  */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

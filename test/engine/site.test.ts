@@ -29,11 +29,33 @@ const QUESTIONS: Readonly<Record<string, string>> = {
   "pod stuck in pending": "runbooks/troubleshooting",
   "give a user read access to a topic": "security/authentication",
   "migrate from strimzi": "migrate",
-  "turn on debug logging": "log-levels",
+  "turn on debug logging": "logs",
   "disaster recovery second region": "failover",
   "certificate expired": "security/certificates",
   "air gapped install": "platforms/private-registry",
   "set tolerations and node selector": "sizing",
+};
+
+/**
+ * Questions that were written without looking at the search, with model-labelled pages. They show how the search does on
+ * unseen questions only as long as nobody tunes it for them, so write new ones after you have changed site/search.ts.
+ */
+const UNSEEN_QUESTIONS: Readonly<Record<string, string>> = {
+  "add more partitions to an existing topic": "topics",
+  "how do I give a service read-only access to one topic": "security/authentication",
+  "spring boot bootstrap server and truststore config": "clients",
+  "reach kafka from outside kubernetes": "external-access",
+  "replay messages from yesterday for one consumer": "runbooks/consumer-groups",
+  "broker pod stuck in Pending": "runbooks/troubleshooting",
+  "TopicAuthorizationException when producing": "runbooks/client-errors",
+  "can I make brokers only roll at night or on weekends": "restarts",
+  "prometheus grafana setup": "monitoring",
+  "I deleted a topic by accident, can I get it back": "backup-restore",
+  "debezium postgres cdc": "connect",
+  "why does my kubectl edit keep getting undone": "repair",
+  "go from 5 brokers down to 3 without losing data": "runbooks/scaling",
+  "broker tls cert about to expire": "security/certificates",
+  "air-gapped install": "platforms/private-registry",
 };
 
 interface SearchIndex {
@@ -94,6 +116,11 @@ describe("the built site", function () {
 
   it("answers common questions within the first three search results", () => {
     assert.deepEqual(misses(Object.entries(QUESTIONS)), []);
+  });
+
+  it("answers at least 13 of 15 unseen questions within the first three search results", () => {
+    const missed = misses(Object.entries(UNSEEN_QUESTIONS));
+    assert.ok(missed.length <= 2, missed.join("\n"));
   });
 
   it("finds each client error by its name", () => {

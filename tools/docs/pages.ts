@@ -15,10 +15,13 @@ import {
   renderReleasedFormsTable,
 } from "./commands.ts";
 import { FIGURE_SECTIONS } from "./figures.ts";
+import { FRONT_PAGE_SECTIONS } from "./frontPage.ts";
+import { MOVED_PAGES, renderMovedPage } from "./movedPages.ts";
 import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policies.ts";
 import { renderRulesPage } from "./rules.ts";
 import { renderSettingsPage } from "./settings.ts";
 import { renderMarkdownTable, replaceMarkedSection } from "./table.ts";
+import { renderRefusedLevelsTable, renderRestartOnlyTable } from "./taskTables.ts";
 import { SUPPORTED_VERSIONS_TABLES } from "./versions.ts";
 
 const DOCS_FOLDER = join(import.meta.dirname, "..", "..", "docs");
@@ -53,11 +56,14 @@ const withGeneratedTables =
 /** The generated sections of hand-written pages, keyed by the page's path below docs/ and then by marker name. */
 const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
   ...FIGURE_SECTIONS,
+  "README.md": FRONT_PAGE_SECTIONS,
   "commands.md": {
     commands: renderCommandsTable,
     "exit-codes": renderExitCodesTable,
     "released-forms": renderReleasedFormsTable,
   },
+  "logs.md": { "refused-levels": renderRefusedLevelsTable },
+  "restarts.md": { "restart-only": renderRestartOnlyTable },
   "monitoring.md": { dashboards: renderDashboardsTable, "alert-times": renderAlertTimesTable },
   "runbooks/alerts.md": { alerts: renderAlertsTable },
   "security/network-policies.md": { flows: renderNetworkFlowsTable, "own-policies": renderComponentPoliciesTable },
@@ -69,6 +75,7 @@ export const GENERATED_DOC_PAGES: Readonly<Record<string, Renderer>> = {
   "settings.md": renderSettingsPage,
   "command-reference.md": renderCommandReferencePage,
   "rules.md": renderRulesPage,
+  ...Object.fromEntries(Object.entries(MOVED_PAGES).map(([file, target]) => [file, () => renderMovedPage(target)])),
   ...Object.fromEntries(
     Object.entries(TABLES).map(([file, renderers]) => [file, withGeneratedTables(file, renderers)]),
   ),
@@ -77,6 +84,6 @@ export const GENERATED_DOC_PAGES: Readonly<Record<string, Renderer>> = {
 if (import.meta.main) {
   for (const [file, page] of Object.entries(GENERATED_DOC_PAGES)) {
     writeFileSync(join(DOCS_FOLDER, file), await page());
-    console.log(`docs/${file}`);
+    console.log(join("docs", file));
   }
 }

@@ -22,14 +22,14 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   "Images and Kafka properties":
     "These rules check the Kafka properties that you set directly, in `kafka.config` or in a topic's `config`.",
   "JVM flags":
-    "These rules check your [JVM flags](jvm.md), because a flag that Java rejects would stop a rolling restart.",
+    "These rules check your [JVM flags](additions.md#jvm-flags), because a flag that Java rejects would stop a rolling restart.",
   "Kafka Connect": "These rules check the plugins, connectors and workers of [Kafka Connect](connect.md).",
   "Kafka versions": "These rules make sure that the Kafka release, the metadata version and the images fit together.",
   ksqlDB: "These rules check the topics that [ksqlDB](ksqldb.md) may use.",
   "Kubernetes names and namespaces":
     "These rules find names, labels and quotas that Kubernetes would reject, or that would keep pods from starting.",
   "Log levels":
-    "These rules make sure that [log levels](log-levels.md) take effect, and that no secret ends up in a log.",
+    "These rules make sure that [log levels](logs.md#log-levels) take effect, and that no secret ends up in a log.",
   "Memory and sizes":
     "These rules compare heaps with memory limits, and find values that probably have the wrong unit.",
   "MirrorMaker 2":
@@ -37,8 +37,7 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   Monitoring: "These rules check the scrape interval, the alerts and the receivers of [monitoring](monitoring.md).",
   "Names and patterns":
     "This section covers lists of topic and group names, for example in roles and for MirrorMaker 2.",
-  Production:
-    "These rules apply only in the `production` profile. See also the [production checklist](guides/production.md).",
+  Production: "These rules apply only in the `production` profile. See also the [production checklist](install.md).",
   "Schema Registry": "These rules check the schemas that you declare for [Schema Registry](schema-registry.md).",
   "Team requests":
     "These rules apply if a [team](teams.md) declares its topics and users with *requests*, which are ConfigMaps in the team's own namespaces.",
@@ -46,7 +45,7 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   "Tiered storage": "These rules check the plugin and the remote store of [tiered storage](tiered-storage.md).",
   Topics: "These rules check the names, partitions and retention of [topics](topics.md).",
   "Unattended deployments":
-    "This rule applies to stacks whose [losses of data are approved in git](data-loss.md#approve-losses-in-git).",
+    "This rule applies to stacks whose [losses of data are approved in git](plans.md#approve-losses-in-git).",
   "Unused settings": "These rules find settings that have no effect, usually because another setting is missing.",
   "Users and ACLs":
     "These rules check [users, roles and ACLs](security/authentication.md), and [tokens](security/tokens.md). A *generation* is the version number of a password or certificate, and a *subject* is the name by which a token identifies its client.",

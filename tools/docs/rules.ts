@@ -165,7 +165,7 @@ ${renderSubjects(CHANGE_RULES_BY_SUBJECT)}
 
 ## Cluster checks
 
-The preview [asks the Kubernetes API server](install.md#cluster-checks) whether the cluster can run the objects that the deployment adds.
+The preview [asks the Kubernetes API server](plans.md#cluster-checks) whether the cluster can run the objects that the deployment adds.
 If the platform runs [inside your own Pulumi program](package.md), most of these errors are only warnings, because your program may create the
 missing objects itself.
 

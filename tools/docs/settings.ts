@@ -92,10 +92,18 @@ function renderRow({ path, schema, isRequired }: Key, resolved: unknown): string
   return [`\`${path}\``, `${meaning}.`, type, defaultText()];
 }
 
+const readJsonSchema = (): Schema => z.toJSONSchema(SettingsSchema, { io: "input", target: "draft-7" }) as Schema;
+
+/** Returns the path of every key on the page, in the page's order. */
+export const listSettingPaths = (): string[] =>
+  Object.entries(readJsonSchema().properties ?? {}).flatMap(([key, schema]) =>
+    [...walkKeys(key, schema)].map(({ path }) => path),
+  );
+
 const GENERAL = "General";
 
 export function renderSettingsPage(): string {
-  const schema = z.toJSONSchema(SettingsSchema, { io: "input", target: "draft-7" }) as Schema;
+  const schema = readJsonSchema();
   const { settings } = loadSettings({}, { today: "2000-01-01" });
   const sections = new Map<string, string[][]>();
   for (const [key, sectionSchema] of Object.entries(schema.properties ?? {})) {
@@ -129,7 +137,7 @@ The defaults apply to a stack without a [preset](glossary.md#preset). To see the
 \`npx kafka-platform explain <stack>\`.
 
 A few defaults are chosen at a stack's first deployment and then kept, so the tables distinguish a *new stack* from a *running stack*. The
-command \`render\`, which [writes plain manifests](gitops.md), cannot see that choice and uses a fixed value instead.
+command \`render\`, which [writes plain manifests](gitops.md#rendered-manifests-for-argo-cd-and-flux), cannot see that choice and uses a fixed value instead.
 
 The descriptions mention [commands](commands.md) such as \`check\` and \`destroy\` by name. *The platform* is everything that the stack deploys.
 The [glossary](glossary.md) defines the other terms.

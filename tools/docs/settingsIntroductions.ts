@@ -3,7 +3,7 @@
 /** Introduces the top-level keys that have no entry in {@link SECTION_INTRODUCTIONS}. */
 export const GENERAL_INTRODUCTION =
   "These settings apply to the stack as a whole. See [Stack files and presets](stack-files.md), [Rules](rules.md), " +
-  "[Pod defaults](pod-defaults.md) and [Private registry](platforms/private-registry.md).";
+  "[Pod defaults](additions.md#pod-defaults) and [Private registry](platforms/private-registry.md).";
 
 /** Each top-level key that is listed here gets its own section. */
 export const SECTION_INTRODUCTIONS: Readonly<Record<string, string>> = {
@@ -48,7 +48,7 @@ export const SECTION_INTRODUCTIONS: Readonly<Record<string, string>> = {
     "The optional schema registry stores the schemas of your records, and checks that new versions are compatible. See [Schema Registry](schema-registry.md).",
   connect:
     "Kafka Connect runs connectors that copy data between Kafka and other systems. See [Kafka Connect](connect.md) and " +
-    "[Restarting failed connectors](connector-restarts.md).",
+    "[Restarting failed connectors](connect.md#automatic-restart-of-connectors).",
   mirrorMaker:
     "MirrorMaker 2 replicates topics and consumer offsets between this cluster and other Kafka clusters. See [MirrorMaker 2](mirror-maker.md) and " +
     "[Failover](failover.md).",

@@ -94,7 +94,7 @@ export const APPROVAL_RULES = [
   ),
   error(
     "restart-outside-window",
-    "A restart that [cannot be held](maintenance-windows.md#what-is-refused) must be deployed in a maintenance window or with `--now`.",
+    "A restart that [cannot be held](restarts.md#what-is-refused) must be deployed in a maintenance window or with `--now`.",
   ),
   warning(
     "pending-change-deployed",

@@ -1,4 +1,4 @@
-/** Compares the tree of component resources in docs/how-it-works.md with the components that the program registers. */
+/** Compares the tree of component resources in docs/objects.md with the components that the program registers. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
@@ -60,7 +60,7 @@ const formatPath = ({ type, name, parent }: Component): string =>
   `${parent ? `${formatPath(parent)} > ` : ""}${type} ${name}`;
 
 function readDocumentedComponents(): DocumentedComponent[] {
-  const [tree = ""] = findSectionBlocks(readText("docs/how-it-works.md"), HEADING, "text");
+  const [tree = ""] = findSectionBlocks(readText("docs/objects.md"), HEADING, "text");
   const [, root, ...lines] = tree.trimEnd().split("\n");
   assert.equal(root, "pulumi:pulumi:Stack");
   const ancestors: DocumentedComponent[] = [];
@@ -103,7 +103,7 @@ async function isDefinedInFile({ type, name, file, parent }: DocumentedComponent
   return isRow || readText(file).includes(`super("${type}",`);
 }
 
-describe("the tree of component resources in docs/how-it-works.md", function () {
+describe("the tree of component resources in docs/objects.md", function () {
   this.timeout(120_000);
 
   it("shows the type, the name and the parent of every component that the program registers", async () => {
@@ -129,7 +129,7 @@ describe("the tree of component resources in docs/how-it-works.md", function () 
   });
 
   it("contains every type that its introduction mentions", () => {
-    const [, section = ""] = readText("docs/how-it-works.md").split(`## ${HEADING}\n`);
+    const [, section = ""] = readText("docs/objects.md").split(`## ${HEADING}\n`);
     const [introduction = ""] = section.split("```");
     const mentioned = [...introduction.matchAll(/`([A-Z]\w+)`/g)].map(([, type = ""]) => TYPE_PREFIX + type);
     const types = new Set(readDocumentedComponents().map(({ type }) => type));

@@ -11,22 +11,25 @@ import { withValueAtPath } from "../../../components/shared/settings/path.ts";
 import * as deploy from "../../../deploy/index.ts";
 import { ensurePulumiEngine } from "../../../local/index.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
+import { findSection } from "../pages/codeBlocks.ts";
 import { projectPath } from "../paths.ts";
 import type { Deployer, ImitatedCloud } from "./imitatedCloud.ts";
 
 const KEY_PREFIX = "kafka-platform:";
 
-/** Returns the YAML blocks of a Markdown page, given its path in the checkout. */
-export function yamlBlocksOfPage(page: string): unknown[] {
-  const blocks = readFileSync(projectPath(page), "utf8").matchAll(/^```yaml\n(.*?)^```/gms);
+/** Returns the YAML blocks of a Markdown page or of one of its sections, given the page's path in the checkout. */
+export function yamlBlocksOfPage(page: string, heading?: string): unknown[] {
+  const markdown = readFileSync(projectPath(page), "utf8");
+  const blocks = (heading === undefined ? markdown : findSection(markdown, heading)).matchAll(/^```yaml\n(.*?)^```/gms);
   return [...blocks].map(([, text = ""]) => parse(text) as unknown);
 }
 
 /** Returns the settings of the first stack file on a page. In README.md, that is the production stack. */
-export function settingsOfPage(page: string): SettingsInput {
-  const config = (yamlBlocksOfPage(page) as { config?: object }[]).find((block) => block.config)?.config;
+export function settingsOfPage(page: string, heading?: string): SettingsInput {
+  const config = (yamlBlocksOfPage(page, heading) as { config?: object }[]).find((block) => block.config)?.config;
   assert.ok(config, `${page} has no stack file`);
-  return Object.fromEntries(Object.entries(config).map(([key, value]) => [key.replace(KEY_PREFIX, ""), value]));
+  const entries = Object.entries(config).filter(([key]) => key.startsWith(KEY_PREFIX));
+  return Object.fromEntries(entries.map(([key, value]) => [key.replace(KEY_PREFIX, ""), value]));
 }
 
 export class CloudStack {

@@ -50,7 +50,7 @@ export type Step =
   | { readonly kind: "command"; readonly words: readonly string[] }
   /** @property object the key of the changed object in a snapshot. It is absent if the product has advised the command. */
   | { readonly kind: "kubectl"; readonly object?: string; readonly words: readonly string[] }
-  /** Follows "Keep a manual fix" in docs/maintenance-windows.md, up to the deployment. */
+  /** Follows "Keep a manual fix" in docs/restarts.md, up to the deployment. */
   | { readonly kind: "manualFix"; readonly memory: string }
   | { readonly kind: "kafkaTool"; readonly words: readonly string[] }
   | { readonly kind: "fault"; readonly fault: PodFault }

@@ -5,6 +5,7 @@ import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
+import { MOVED_PAGES } from "../../../tools/docs/movedPages.ts";
 import { GENERATED_DOC_PAGES } from "../../../tools/docs/pages.ts";
 import { settingsOfPage } from "../../support/clouds/cloudStack.ts";
 import { readRecipes } from "../../support/pages/recipes.ts";
@@ -26,6 +27,9 @@ const pagesBelow = (folder: string): string[] =>
     .filter((file) => file.endsWith(".md"))
     .map((file) => join(folder, file));
 
+const isMoved = (page: string): boolean => Object.keys(MOVED_PAGES).some((moved) => join("docs", moved) === page);
+const manualPages = (): string[] => pagesBelow("docs").filter((page) => !isMoved(page));
+
 /** The pages outside docs/. The patterns list the source folders, so that they do not search node_modules or dist. */
 const otherPages = (): string[] =>
   globSync(
@@ -40,7 +44,7 @@ const otherPages = (): string[] =>
 
 describe("pages", () => {
   for (const [file, page] of Object.entries(GENERATED_DOC_PAGES)) {
-    it(`docs/${file} is up to date (npm run docs regenerates it)`, async () => {
+    it(`${join("docs", file)} is up to date (npm run docs regenerates it)`, async () => {
       assert.equal(text("docs", file), await page());
     });
   }
@@ -66,11 +70,20 @@ describe("pages", () => {
       cwd: PROJECT_ROOT,
     });
     const named = sources.flatMap((file) =>
-      [...text(file).matchAll(/(?<![\w/])docs\/[\w/-]+\.md/g)].map(([page]) => ({ file, page })),
+      [...text(file).matchAll(/(?<![\w/])(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)].map(([, page = "", anchor]) => ({
+        file,
+        page,
+        anchor,
+      })),
     );
     assert.ok(named.length > 10);
     assert.deepEqual(
-      named.filter(({ page }) => !existsSync(projectPath(page))),
+      named.filter(
+        ({ page, anchor }) =>
+          !existsSync(projectPath(page)) ||
+          isMoved(page) ||
+          (anchor !== undefined && !headings(text(page)).includes(anchor)),
+      ),
       [],
     );
   });
@@ -98,18 +111,26 @@ describe("pages", () => {
     };
     follow("README.md");
     assert.deepEqual(
-      pagesBelow("docs").filter((page) => !linked.has(page)),
+      manualPages().filter((page) => !linked.has(page)),
       [],
     );
   });
 
-  it("are all listed in the index", () => {
-    const index = join("docs", "README.md");
+  it("are all listed in the table of contents", () => {
+    const index = join("docs", "contents.md");
     const listed = [...text(index).matchAll(/^\| \[.*?\]\(([^)#]+)/gm)].map(([, target = ""]) => join("docs", target));
     assert.deepEqual(
-      pagesBelow("docs").filter((page) => page !== index && !listed.includes(page)),
+      manualPages().filter((page) => ![index, join("docs", "README.md"), ...listed].includes(page)),
       [],
     );
+  });
+
+  it("begin with a part that can be read in about an hour", () => {
+    const [, firstPart = ""] = text("docs", "contents.md").split(/^## /m);
+    const pages = [...firstPart.matchAll(/^\| \[.*?\]\(([^)]+)\)/gm)].map(([, page = ""]) => text("docs", page));
+    const words = pages.join(" ").match(/\S*\w\S*/g)?.length ?? 0;
+    assert.equal(pages.length, 8);
+    assert.ok(words <= 14_000, `The first part has ${words} words. Move a section to the page for its task.`);
   });
 
   it("contain runbook commands that a shell can parse", () => {
@@ -123,7 +144,7 @@ describe("pages", () => {
 
   it("show stack files that are valid", () => {
     const today = new Date().toISOString().slice(0, 10);
-    for (const page of ["README.md", "docs/stack-files.md"])
+    for (const page of ["README.md", "docs/install.md", "docs/stack-files.md"])
       assert.doesNotThrow(() => loadSettings(settingsOfPage(page), { today }), page);
   }).timeout(120_000);
 });

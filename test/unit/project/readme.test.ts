@@ -90,11 +90,6 @@ describe("README", function () {
     assert.deepEqual(commands.slice(0, 3), ["npm start", "npm test", "npx kafka-platform init shop"]);
   });
 
-  it("counts the same events under load as docs/reliability.md", () => {
-    const count = (text: string) => /(\d+) events under load/.exec(text)?.[1] ?? assert.fail("The count is missing.");
-    assert.equal(count(readme), count(readFileSync(projectPath("docs", "reliability.md"), "utf8")));
-  });
-
   describe("agrees with `check`", () => {
     const fileName = `Pulumi.${STACK}.yaml`;
     let folder: string;

@@ -30,7 +30,7 @@ describe("the command tree", () => {
       assert.equal(status, 0, name);
       assert.ok(stdout.startsWith(`Usage: kafka-platform ${name} `), stdout);
       assert.ok(stdout.includes(`Examples:\n  npx kafka-platform ${name}`), stdout);
-      assert.ok(existsSync(projectPath("docs", definition.page)), definition.page);
+      assert.ok(existsSync(projectPath("docs", definition.page.replace(/#.*/, ""))), definition.page);
       assert.equal((await run(`help ${name}`)).stdout, stdout);
     }
   });

@@ -97,11 +97,11 @@ describe("a deployment of any setting outside the maintenance windows", function
 
 describe("the restart-only settings", () => {
   it("are those that the manual lists", () => {
-    const page = readFileSync(projectPath("docs/maintenance-windows.md"), "utf8");
+    const page = readFileSync(projectPath("docs/restarts.md"), "utf8");
     const table = page
-      .slice(page.indexOf("## Restart-only settings"))
+      .slice(page.indexOf("### Restart-only settings"))
       .split("\n\n")
-      .find((block) => block.startsWith("|"));
+      .find((block) => block.startsWith("<!-- restart-only -->"));
     const listed = [...(table ?? "").matchAll(/^\| (.*?) \| (.*?) \|$/gm)]
       .slice(1)
       .flatMap(([, section = "", keys = ""]) =>

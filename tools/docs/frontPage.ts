@@ -1,0 +1,36 @@
+/** Fills in docs/README.md, the front page of the manual, from README.md and from the table of contents. */
+import { readFileSync } from "node:fs";
+import { join, posix } from "node:path";
+
+const readPage = (path: string): string => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
+
+const listSections = (page: string): { readonly title: string; readonly text: string }[] =>
+  [...page.matchAll(/^## (.+)\n([^]*?)(?=^## |(?![^]))/gm)].map(([, title = "", text = ""]) => ({
+    title,
+    text: text.trim(),
+  }));
+
+function renderQuickStart(): string {
+  const section = listSections(readPage("README.md")).find(({ title }) => title === "Quick start");
+  if (section === undefined) throw new Error('README.md: expected the heading "## Quick start"');
+  return section.text.replaceAll(/(?<=\]\()(?!https?:)[^)#]+/g, (path) => posix.relative("docs", path));
+}
+
+const listParts = () => listSections(readPage("docs/contents.md"));
+
+const anchorOf = (title: string): string =>
+  title
+    .toLowerCase()
+    .replaceAll(/[^\w\- ]/g, "")
+    .replaceAll(" ", "-");
+
+/** The renderers of the generated sections, by marker name. */
+export const FRONT_PAGE_SECTIONS: Readonly<Record<string, () => string>> = {
+  "quick-start": renderQuickStart,
+  "first-part": () => listParts()[0]?.text ?? "",
+  "other-parts": () =>
+    listParts()
+      .slice(1)
+      .map(({ title }) => `- [${title}](contents.md#${anchorOf(title)})`)
+      .join("\n"),
+};
