@@ -18,7 +18,7 @@ engine/lifecycle:
   last: {passed: 19, seconds: 637, date: 2027-01-04, commit: 6a7b10f8}
 engine/released:
   class: always
-  last: {passed: 3, seconds: 123, date: 2027-01-08, commit: 015cb56d}
+  last: {passed: 3, seconds: 163, date: 2027-01-09, commit: 8ece4947}
 clouds/trials:
   class: always
   folders: [test/support/trials]
@@ -62,7 +62,7 @@ clouds/ownProgram:
 clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
-  last: {passed: 4, seconds: 27, date: 2027-01-08, commit: 015cb56d}
+  last: {passed: 4, seconds: 41, date: 2027-01-09, commit: 8ece4947}
 clouds/poolBudget:
   class: rotation
   folders: [components/brokers/objects.ts, components/shared/availability.ts]
@@ -136,7 +136,7 @@ cluster/copies:
 cluster/formerControllers:
   class: rotation
   folders: [components/rollout/job/settle]
-  last: {passed: 1, seconds: 5, date: 2027-01-08, commit: 015cb56d}
+  last: {passed: 1, seconds: 6, date: 2027-01-09, commit: 8ece4947}
 cluster/imagePaths:
   class: rotation
   folders: [components/rollout]
@@ -263,7 +263,7 @@ endurance/certificateUsers:
 endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, cli/disasterRecovery]
-  last: {passed: 3, seconds: 244, date: 2027-01-09, commit: 6a375393}
+  last: {passed: 3, seconds: 203, date: 2027-01-09, commit: 8ece4947}
 endurance/changeOverDeletedAcls:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -589,7 +589,7 @@ endurance/renderedRollout:
 endurance/renderedSecrets:
   class: rotation
   folders: [cli/render, docs/gitops.md]
-  last: {passed: 2, seconds: 189, date: 2027-01-08, commit: 015cb56d}
+  last: {passed: 2, seconds: 195, date: 2027-01-09, commit: 8ece4947}
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
@@ -749,7 +749,7 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, cli/render]
-  last: {passed: 7, seconds: 127, date: 2027-01-08, commit: 015cb56d}
+  last: {passed: 7, seconds: 213, date: 2027-01-09, commit: 8ece4947}
 engine/podSecurity:
   class: rotation
   folders: [components]
@@ -761,7 +761,7 @@ engine/shell:
 engine/status:
   class: rotation
   folders: [deploy/status]
-  last: {passed: 7, seconds: 19, date: 2027-01-08, commit: 015cb56d}
+  last: {passed: 7, seconds: 32, date: 2027-01-09, commit: 8ece4947}
 engine/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
