@@ -369,7 +369,7 @@ endurance/ensembleGrowth:
 endurance/failingBroker:
   class: rotation
   folders: [components/rollout/job/restart]
-  last: {passed: 2, seconds: 198, date: 2027-01-04, commit: eb1aa8d9}
+  last: {passed: 2, seconds: 255, date: 2027-01-09, commit: 0ca13f61}
 endurance/firstStack:
   class: rotation
   folders: [stacks/platform.ts, cli/start, cli/init]
@@ -381,7 +381,7 @@ endurance/firstUp:
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 152, date: 2027-01-02, commit: "ee350b3e"}
+  last: {passed: 2, seconds: 184, date: 2027-01-09, commit: 0ca13f61}
 endurance/fullShutdown:
   class: rotation
   folders: [components/brokers/job]
