@@ -228,7 +228,7 @@ describe("a move from the default pool to other pools", function () {
   it("has lost no record of a librdkafka producer", async () => {
     const [report] = (await librdkafka?.stop()) ?? [];
     assert.ok(report && report.acknowledged > 1_000);
-    // librdkafka may duplicate a record when a leader changes (see docs/clients.md).
+    // librdkafka may duplicate a record when a leader changes (see docs/runbooks/client-errors.md).
     console.log(`      librdkafka: ${report.duplicates.length} of ${report.acknowledged} records were duplicated`);
     assert.deepEqual({ lost: report.lost, failed: report.failed }, { lost: [], failed: [] });
   });

@@ -9,7 +9,7 @@ import { KindMachine } from "../support/kind/machine.ts";
 import { NODE_REPOSITORY } from "../support/kind/nodeImage.ts";
 import { KAFKA_VERSION } from "../support/kind/podImages.ts";
 import { KIND_CALLS_FILE } from "../support/kind/user.ts";
-import { findCodeBlocks } from "../support/pages/codeBlocks.ts";
+import { findCodeBlocks, findSection } from "../support/pages/codeBlocks.ts";
 import { projectPath } from "../support/paths.ts";
 
 const KAFKA_REPOSITORY = "apache/kafka";
@@ -27,10 +27,8 @@ const INVALID_KIND_CONFIG = {
   kubeadmConfigPatches: ["kind: ClusterConfiguration\nkubernetesVersion: not-a-version"],
 };
 
-function readSection(page: string, heading: string): string {
-  const sections = readFileSync(projectPath(page), "utf8").split(/^## /m);
-  return sections.find((text) => text.startsWith(`${heading}\n`)) ?? assert.fail(`${page} has no section ${heading}`);
-}
+const readSection = (page: string, heading: string): string =>
+  findSection(readFileSync(projectPath(page), "utf8"), heading);
 
 const [FIRST_BLOCK = "", OWN_STACK_BLOCK = ""] = findCodeBlocks(readSection("README.md", "Quick start"), "sh");
 const [FIRST_COMMAND = ""] = FIRST_BLOCK.split("\n");

@@ -2,14 +2,11 @@
  * Fills in the figures of README.md, docs/performance.md and docs/reliability.md. They come from bench/results.md and
  * test/reliability.md, which `npm run bench` and `npm run reliability` write.
  */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readPage } from "./markdown.ts";
 import { EVENT_GROUPS, isKnownEvent, RECOVERY_EVENT } from "./reliabilityEvents.ts";
 import { renderMarkdownTable } from "./table.ts";
 import { renderTrialProperties, renderTrialRuns } from "./trials.ts";
 import { wrapParagraphs } from "./wrap.ts";
-
-const readPage = (path: string): string => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
 
 /** Returns the content of each marked section of a page, by the section's name. */
 const markedSections = (page: string): Map<string, string> =>

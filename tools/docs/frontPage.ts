@@ -1,8 +1,6 @@
 /** Fills in docs/README.md, the front page of the manual, from README.md and from the table of contents. */
-import { readFileSync } from "node:fs";
-import { join, posix } from "node:path";
-
-const readPage = (path: string): string => readFileSync(join(import.meta.dirname, "..", "..", path), "utf8");
+import { posix } from "node:path";
+import { headingAnchor, readPage } from "./markdown.ts";
 
 const listSections = (page: string): { readonly title: string; readonly text: string }[] =>
   [...page.matchAll(/^## (.+)\n([^]*?)(?=^## |(?![^]))/gm)].map(([, title = "", text = ""]) => ({
@@ -18,12 +16,6 @@ function renderQuickStart(): string {
 
 const listParts = () => listSections(readPage("docs/contents.md"));
 
-const anchorOf = (title: string): string =>
-  title
-    .toLowerCase()
-    .replaceAll(/[^\w\- ]/g, "")
-    .replaceAll(" ", "-");
-
 /** The renderers of the generated sections, by marker name. */
 export const FRONT_PAGE_SECTIONS: Readonly<Record<string, () => string>> = {
   "quick-start": renderQuickStart,
@@ -31,6 +23,6 @@ export const FRONT_PAGE_SECTIONS: Readonly<Record<string, () => string>> = {
   "other-parts": () =>
     listParts()
       .slice(1)
-      .map(({ title }) => `- [${title}](contents.md#${anchorOf(title)})`)
+      .map(({ title }) => `- [${title}](contents.md#${headingAnchor(title)})`)
       .join("\n"),
 };

@@ -37,7 +37,8 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   Monitoring: "These rules check the scrape interval, the alerts and the receivers of [monitoring](monitoring.md).",
   "Names and patterns":
     "This section covers lists of topic and group names, for example in roles and for MirrorMaker 2.",
-  Production: "These rules apply only in the `production` profile. See also the [production checklist](install.md).",
+  Production:
+    "These rules apply only in the `production` profile. See also the [production checklist](install.md#production-checklist).",
   "Schema Registry": "These rules check the schemas that you declare for [Schema Registry](schema-registry.md).",
   "Team requests":
     "These rules apply if a [team](teams.md) declares its topics and users with *requests*, which are ConfigMaps in the team's own namespaces.",

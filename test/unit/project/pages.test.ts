@@ -5,6 +5,7 @@ import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
+import { headingAnchor } from "../../../tools/docs/markdown.ts";
 import { MOVED_PAGES } from "../../../tools/docs/movedPages.ts";
 import { GENERATED_DOC_PAGES } from "../../../tools/docs/pages.ts";
 import { settingsOfPage } from "../../support/clouds/cloudStack.ts";
@@ -15,12 +16,7 @@ const text = (...path: string[]): string => readFileSync(projectPath(...path), "
 
 /** Returns the anchors of a page's headings, as links refer to them. */
 const headings = (page: string): string[] =>
-  [...page.matchAll(/^#+ (.*)$/gm)].map(([, title = ""]) =>
-    title
-      .toLowerCase()
-      .replaceAll(/[^\w\- ]/g, "")
-      .replaceAll(" ", "-"),
-  );
+  [...page.matchAll(/^#+ (.*)$/gm)].map(([, title = ""]) => headingAnchor(title));
 
 const pagesBelow = (folder: string): string[] =>
   readdirSync(projectPath(folder), { recursive: true, encoding: "utf8" })
