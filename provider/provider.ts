@@ -7,7 +7,7 @@ import { main } from "@pulumi/pulumi/provider/server.js";
 import { SettingsError } from "../components/shared/settings/problem.ts";
 import { KafkaPlatform } from "../index.ts";
 import { refusePlatform } from "../stacks/plan/refusal.ts";
-import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/read.ts";
+import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/formats.ts";
 import { parseProviderInputs } from "./inputs.ts";
 import { ensurePulumiOrganization } from "./organization.ts";
 import { buildPulumiPackageSchema, PLATFORM_OUTPUT_SCHEMA, PLUGIN_VERSION } from "./schema.ts";

@@ -6,7 +6,7 @@
 import { readFileSync } from "node:fs";
 import * as z from "zod";
 import { SETTINGS_SECTIONS, SettingsSchema } from "../components/schema.ts";
-import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/read.ts";
+import { PLATFORM_RESOURCE_TYPE } from "../stacks/state/formats.ts";
 
 type JsonSchema = z.core.JSONSchema.JSONSchema;
 

@@ -12,7 +12,7 @@ import { type ComponentSpec, componentSpec, objectIds } from "../components/shar
 import { getErrorMessage } from "../kafka/values/messageText.ts";
 import { componentObjects, createPlatformContext } from "./context.ts";
 import { assertKnownDependencyPaths, assertKnownObjectIds, resolveDependencies } from "./dependencies.ts";
-import type { RolloutRecord } from "./state/read.ts";
+import type { RolloutRecord } from "./state/formats.ts";
 
 /** Returns the components that have Kubernetes objects in this stack, in the order of components/index.ts. */
 export function platformComponentSpecs(context: PlatformContext): ComponentSpec[] {

@@ -24,7 +24,8 @@ import { containerResources, type ResourceSettings } from "../components/shared/
 import { describeTopics } from "../components/topics/index.ts";
 import { PREFLIGHT_RULE } from "./settings/rules/inCluster.ts";
 import { settingsDigest } from "./state/appliedSettings.ts";
-import { COMPACTION_ENDED_RULE_ID, REPLICATION_CHANGED_RULE_ID } from "./state/rules/topics.ts";
+import { REPLICATION_CHANGED_RULE_ID } from "./state/rules/topicReplication.ts";
+import { COMPACTION_ENDED_RULE_ID } from "./state/rules/topicRetention.ts";
 
 export function createPlatformContext(
   stack: Settings,

@@ -48,14 +48,14 @@ export interface UserLogin extends UserLoginSpec {
 }
 
 export class KafkaUsers extends defineComponentClass("KafkaUsers", (args: KafkaUsersArgs, name: string) => {
-  const { objects, sources, subject: changeMarker, logins } = kafkaUsersObjects(args, name);
+  const { objects, sources, subject, logins } = kafkaUsersObjects(args, name);
   return {
     location: args,
     objects,
     outputs: ({ text }) => ({
       sources,
       /** A plain value that changes whenever the users or the generations of their passwords change. */
-      subject: changeMarker,
+      subject,
       /** The login of each present user, with its newest password. */
       logins: logins.map(
         ({ password, ...login }): UserLogin => ({

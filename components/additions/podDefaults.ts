@@ -2,6 +2,7 @@
  * Applies `podDefaults: 2` and `namespace.podUser` to a finished pod template. Components build the templates of
  * `podDefaults: 1`, which running stacks keep, because any change to a template restarts its pods.
  */
+import { parseQuantity } from "../../kafka/values/quantity.ts";
 import { parseCpuCores, parseQuantityBytes } from "../../kafka/values/units.ts";
 import { DISK_GUARD_APP } from "../balance/settingsView.ts";
 import { isConnectorRestartsName } from "../connect/autoRestart.ts";
@@ -158,7 +159,7 @@ function emptyDirBytes({ volumes = [] }: PodSpec, { tieredStorage }: PodDefaults
   const bytesOf = ({ name, emptyDir }: PodVolume): number => {
     // An added volume may be written as `emptyDir:`, which YAML reads as null.
     if (emptyDir === undefined || emptyDir?.medium === "Memory") return 0;
-    if (emptyDir?.sizeLimit !== undefined) return parseQuantityBytes(String(emptyDir.sizeLimit)) ?? 0;
+    if (emptyDir?.sizeLimit !== undefined) return parseQuantity(String(emptyDir.sizeLimit)) ?? 0;
     // The broker already requests the size of the cache itself.
     if (name === "tiered-cache") return (parseQuantityBytes(tieredStorage?.cache ?? "0") ?? 0) * CACHE_MARGIN;
     return (Object.hasOwn(EXPECTED_VOLUME_BYTES, name) ? EXPECTED_VOLUME_BYTES[name] : undefined) ?? OTHER_VOLUME_BYTES;
@@ -171,7 +172,7 @@ export function withEphemeralStorage(spec: PodSpec, bytes: number): PodSpec {
   if (bytes === 0) return spec;
   const [first, ...others] = spec.containers;
   const { requests = {} } = first.resources ?? {};
-  const total = (parseQuantityBytes(requests["ephemeral-storage"] ?? "0") ?? 0) + bytes;
+  const total = (parseQuantity(requests["ephemeral-storage"] ?? "0") ?? 0) + bytes;
   const raised = { ...requests, "ephemeral-storage": `${Math.ceil(total / MIB)}Mi` };
   return { ...spec, containers: [{ ...first, resources: { ...first.resources, requests: raised } }, ...others] };
 }

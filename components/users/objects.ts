@@ -18,7 +18,7 @@ import type { Labels } from "../shared/labels.ts";
 import type { ExternallyWrittenSecretValue, KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
 import { platformUserAcls } from "./platformAcls.ts";
-import { deriveTeamPassword, TEAM_KEY_FILE, teamKeySecretName } from "./teamKey.ts";
+import { deriveTeamPassword, needsTeamKey, TEAM_KEY_FILE, teamKeySecretName } from "./teamKey.ts";
 
 export interface KafkaUsersArgs {
   /** The platform's namespace. */
@@ -123,8 +123,7 @@ export function kafkaUsersObjects(args: Omit<KafkaUsersArgs, "namespace">, compo
     generatedIds.add(id);
     return deferred(`${component}-${id}`);
   };
-  const hasTeams = sharesTeamKey || Object.values(args.users).some(({ team }) => team !== undefined);
-  const teamKey = hasTeams ? generatePassword("team-key") : undefined;
+  const teamKey = needsTeamKey(args.users, sharesTeamKey) ? generatePassword("team-key") : undefined;
   const suppliedPasswords: ExternallyWrittenSecretValue[] = [];
   const userPassword = (user: string, generation: number, { team, passwordFrom: secret }: UserArgs) => {
     const login = usernameForGeneration(user, generation);

@@ -11,6 +11,12 @@ import { createHmac } from "node:crypto";
 export const teamKeySecretName = (prefix: string): string => `${prefix}-team-key`;
 export const TEAM_KEY_FILE = "key";
 
+/** The key is generated only while something derives passwords from it, so it is lost with the last such team. */
+export const needsTeamKey = (
+  users: Readonly<Record<string, { readonly team?: string | undefined }>>,
+  hasSelfServiceTeams: boolean,
+): boolean => hasSelfServiceTeams || Object.values(users).some(({ team }) => team !== undefined);
+
 /**
  * Derives the password of a login and generation from the key.
  * @param login the login name, such as `shop.checkout`

@@ -9,7 +9,8 @@ import {
   addSettingsMissingFromState,
   toAppliedSettings,
 } from "../../stacks/state/appliedSettings.ts";
-import { isFinishedStashUrn, parseAppliedOutput, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
+import { parseAppliedOutput, parseFinishedUpdateRecord } from "../../stacks/state/formats.ts";
+import { isFinishedStashUrn } from "../../stacks/state/read.ts";
 import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import { type ExportedState, exportStackState, providerAccess } from "../engine/clusterGuard.ts";

@@ -5,13 +5,12 @@
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import type { AppliedSettingsByPath } from "../../stacks/state/appliedSettings.ts";
 import {
-  isFinishedStashUrn,
-  type PreviousUpdate,
   parseAppliedOutput,
   parseFinishedUpdateRecord,
   parseRolloutRecord,
   ROLLOUT_STASH_NAME,
-} from "../../stacks/state/read.ts";
+} from "../../stacks/state/formats.ts";
+import { isFinishedStashUrn, type PreviousUpdate } from "../../stacks/state/read.ts";
 
 export interface PlannedSettings {
   readonly previous: PreviousUpdate & { readonly applied: AppliedSettingsByPath };

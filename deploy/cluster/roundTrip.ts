@@ -6,7 +6,7 @@ import type { Settings } from "../../components/settings.ts";
 import { platformSecretNames } from "../../kafka/access/secrets.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { type AppliedSettings, toAppliedSettings } from "../../stacks/state/appliedSettings.ts";
-import { parseAppliedOutput } from "../../stacks/state/read.ts";
+import { parseAppliedOutput } from "../../stacks/state/formats.ts";
 import type { Outputs } from "../engine/results.ts";
 import { readJobPodSpec, runOneOffJob } from "./cluster.ts";
 

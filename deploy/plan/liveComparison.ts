@@ -16,7 +16,8 @@ import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { teamProblemRelocator } from "../../stacks/settings/teams/problemLocation.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
-import { COMPACTION_ENDED_RULE_ID, REPLICATION_CHANGED_RULE_ID } from "../../stacks/state/rules/topics.ts";
+import { REPLICATION_CHANGED_RULE_ID } from "../../stacks/state/rules/topicReplication.ts";
+import { COMPACTION_ENDED_RULE_ID } from "../../stacks/state/rules/topicRetention.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
 
 export interface LiveComparison {

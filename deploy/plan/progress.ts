@@ -1,5 +1,5 @@
 /** Formats an operation's plan and outputs as human-readable text. */
-import { STATE_OUTPUT_NAMES } from "../../stacks/state/read.ts";
+import { STATE_OUTPUT_NAMES } from "../../stacks/state/formats.ts";
 import type { Outputs } from "../engine/results.ts";
 
 export {

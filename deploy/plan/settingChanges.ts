@@ -1,9 +1,7 @@
 /** Selects the changed settings that no other section of a plan covers, so that no change goes unmentioned. */
 import { formatSettingPath, isJsonObject, parseSettingPath } from "../../components/shared/settings/path.ts";
-import { formatDuration } from "../../kafka/values/units.ts";
 import { formatChangedSetting } from "../../stacks/plan/text.ts";
 import type { ChangedSetting } from "../../stacks/plan/types.ts";
-import { isDurationPath } from "../../stacks/settings/durationPaths.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { isKubernetesObject } from "./objectChanges.ts";
 
@@ -106,10 +104,8 @@ function formatChange(change: SettingChange, maxValueChars: number): string {
     return `${path}: no longer in the stack file, but stays in Kafka`;
   const overrides = path === "allowUnsafe" && maxValueChars !== Infinity ? formatOverrideChange(change) : undefined;
   if (overrides !== undefined) return overrides;
-  const format = (value: string): string => {
-    if (isDurationPath(path) && /^-?\d+$/.test(value)) return formatDuration(Number(value));
-    return value.length > maxValueChars ? `${value.slice(0, maxValueChars)}…` : value;
-  };
+  const format = (value: string): string =>
+    value.length > maxValueChars ? `${value.slice(0, maxValueChars)}…` : value;
   return `${path}: ${format(before)} → ${format(after)}`;
 }
 

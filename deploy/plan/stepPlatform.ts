@@ -7,7 +7,7 @@ import {
   PLATFORM_RESOURCE_TYPE,
   REUSED_VALUES_STASH_NAME,
   ROLLOUT_STASH_NAME,
-} from "../../stacks/state/read.ts";
+} from "../../stacks/state/formats.ts";
 import type { Step } from "../engine/results.ts";
 
 const COMPONENT_TYPE_PREFIX = "kafka:index:";

@@ -1,7 +1,8 @@
 /** Reads the last deployment from the Pulumi state: its progress, settings and objects, and the multi-step changes under way. */
 
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
-import { IDENTITY_RESOURCE_NAME, parseAppliedOutput, SECRET_PATCH_TYPE } from "../../stacks/state/read.ts";
+import { IDENTITY_RESOURCE_NAME, parseAppliedOutput } from "../../stacks/state/formats.ts";
+import { SECRET_PATCH_TYPE } from "../../stacks/state/read.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { kindOfStep } from "../progress/stepWords.ts";
 import { loadRunningStackSettings } from "../stackSettings.ts";

@@ -1,9 +1,7 @@
 /** Determines how far a stack's last deployment got, for `status` and `preview`. */
 import { formatAppliedValues } from "../../stacks/state/appliedSettings.ts";
-import { isInterrupted } from "../../stacks/state/history.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
-  type PreviousUpdate,
   parseAppliedOutput,
   parseFinishedUpdateRecord,
   parseRolloutRecord,
@@ -11,7 +9,9 @@ import {
   type RolloutProgress,
   resolveProgress,
   type StoredRolloutRecord,
-} from "../../stacks/state/read.ts";
+} from "../../stacks/state/formats.ts";
+import { isInterrupted } from "../../stacks/state/history.ts";
+import { type PreviousUpdate } from "../../stacks/state/read.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import type { Message } from "../engine/results.ts";
 import { type ExportedState, exportState, type HistoryEntry, readHistory, stackOutputsOf } from "./pulumiState.ts";

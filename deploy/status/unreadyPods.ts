@@ -4,7 +4,12 @@ import type { V1ContainerStatus, V1Node, V1Pod } from "@kubernetes/client-node";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import { SERVER_CONTAINERS } from "../../components/rollout/job/restart/nodePod.ts";
 import { RESTART_RUNBOOK } from "../../components/rollout/job/restart/runbook.ts";
-import { diagnoseContainer, diagnoseScheduling, diagnoseStartup } from "../cluster/diagnosis/podProblems.ts";
+import {
+  diagnoseContainer,
+  diagnoseScheduling,
+  diagnoseStartup,
+  settingRemedy,
+} from "../cluster/diagnosis/podProblems.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
 import { describeExit, lastExitOf, readCrashCause } from "../cluster/logs/containerExit.ts";
 import type { StatusContext } from "./context.ts";
@@ -13,7 +18,7 @@ import type { NodeStatus } from "./report.ts";
 type Diagnosis = Pick<NodeStatus, "state" | "reason">;
 
 const SEE_RUNBOOK = `See ${RESTART_RUNBOOK}`;
-const CORRECT_SETTING = `If a setting is the cause, correct it and deploy again, which replaces this pod first. ${SEE_RUNBOOK}`;
+const REPLACED_FIRST = `The deployment replaces this pod first. ${SEE_RUNBOOK}`;
 const LOST_HOST = "If that node is lost, follow “A lost host” in docs/runbooks/troubleshooting.md.";
 
 const withRemedy = ({ state, reason }: Diagnosis, remedy: string): Diagnosis => ({
@@ -70,12 +75,15 @@ export async function diagnoseUnreadyPod(
     if (problem?.kind === "out of memory")
       return diagnosis(problem.kind, `${subject} ran out of memory`, undefined, problem.remedy);
     if (problem)
-      return withRemedy(await diagnoseExit(problem.kind, `${subject} keeps crashing`, container), CORRECT_SETTING);
+      return withRemedy(
+        await diagnoseExit(problem.kind, `${subject} keeps crashing`, container),
+        `${problem.remedy} ${REPLACED_FIRST}`,
+      );
     const waiting = container.state?.waiting;
     if (waiting?.reason?.endsWith("Error"))
       return withRemedy(
         diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`),
-        CORRECT_SETTING,
+        `${settingRemedy(pod, container.name)} ${REPLACED_FIRST}`,
       );
   }
   const preparing = await diagnoseStartup(core, pod, context.namespace);

@@ -18,7 +18,7 @@ import { DAY_MS, formatBytes } from "../../kafka/values/units.ts";
 import { formatChangedSetting, toRemovalLines } from "../../stacks/plan/text.ts";
 import type { PlatformPlan } from "../../stacks/plan/types.ts";
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
-import { parseAppliedOutput } from "../../stacks/state/read.ts";
+import { parseAppliedOutput } from "../../stacks/state/formats.ts";
 import { createVolumeReplacementClient, type VolumeReplacementClient } from "../cluster/newVolumes.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";

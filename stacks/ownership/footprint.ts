@@ -9,13 +9,11 @@ import {
   IDENTITY_RESOURCE_NAME,
   KUBERNETES_PROVIDER_NAME,
   PLATFORM_RESOURCE_TYPE,
-  type PlatformLocation,
   parseAppliedOutput,
   parseFinishedUpdateRecord,
   REUSED_VALUES_STASH_NAME,
-  resourceNamePrefix,
-  type StackState,
-} from "../state/read.ts";
+} from "../state/formats.ts";
+import { type PlatformLocation, resourceNamePrefix, type StackState } from "../state/read.ts";
 
 export const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);
 export const ENVIRONMENT_LABEL = "kafka-platform/environment";

@@ -4,11 +4,12 @@ import type { SettingsProblem } from "../../components/shared/settings/problem.t
 import type { DeploymentSettings } from "../deploymentSettings.ts";
 import type { WindowDecision } from "../maintenance/hold.ts";
 import { doubtsCluster } from "../ownership/deployment.ts";
+import type { RolloutRecord } from "../state/formats.ts";
 import type { RolledOutTemplates } from "../state/livePods/sets.ts";
 import { formatDownPodWarnings } from "../state/livePods/warnings.ts";
 import type { ManualChanges } from "../state/manualChanges.ts";
 import type { LiveObjects } from "../state/manualEdits/objects.ts";
-import type { PreviousUpdate, RolloutRecord, StoredPlatform } from "../state/read.ts";
+import type { PreviousUpdate, StoredPlatform } from "../state/read.ts";
 import { digestChange, digestPlanBasis, planChanges } from "./changes.ts";
 import { assertKeepsToPlan } from "./confirmed.ts";
 import { hasPlanReader, type PlanRequest, writePlanReport } from "./handover.ts";

@@ -4,8 +4,8 @@
  */
 
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import type { RecordedHeldChange } from "../state/formats.ts";
 import type { ManualChange, ObjectReference, RunningReplicas } from "../state/manualEdits/types.ts";
-import type { RecordedHeldChange } from "../state/read.ts";
 import type { PodSetChange } from "../state/restartPlan.ts";
 import type { RollbackPlan } from "../state/rollback/obstacles.ts";
 
@@ -49,7 +49,7 @@ export interface Restarts {
   readonly later: readonly string[];
 }
 
-/** The values are JSON with secrets hidden, or `none` if the setting is absent. */
+/** The values are JSON with secrets hidden, a duration such as `5m`, or `none` if the setting is absent. */
 export interface ChangedSetting {
   readonly path: string;
   readonly before: string;

@@ -18,6 +18,8 @@ import {
 } from "../../components/shared/settings/path.ts";
 import { describePemCertificates } from "../../kafka/security/trustStore.ts";
 import { redactSecretsInText } from "../../kafka/values/redaction.ts";
+import { formatDuration } from "../../kafka/values/units.ts";
+import { isDurationPath } from "../settings/durationPaths.ts";
 import { redactSettingValue } from "../settings/redactSetting.ts";
 import { canBeUnsetWithNull } from "../settings/schemaKeys.ts";
 
@@ -62,9 +64,10 @@ export const formatSettingChange = (
   after: AppliedSettingsByPath,
 ): string => `${path}: ${displaySettingValue(path, before[path])} → ${displaySettingValue(path, after[path])}`;
 
-/** Returns a stored value as JSON with its secrets hidden, or `none`. */
+/** Returns a stored value as JSON with its secrets hidden, as a duration such as `5m`, or as `none`. */
 export function displaySettingValue(path: string, value: string | undefined): string {
   if (value === undefined) return "none";
+  if (isDurationPath(path) && /^-?\d+$/.test(value)) return formatDuration(Number(value));
   try {
     const shown = redactSettingValue(parseSettingPath(path), JSON.parse(value));
     // PEM text would fill the plan without telling the reader which CA it is.

@@ -15,7 +15,8 @@ import {
   readAppliedValue,
   restoreAppliedSettings,
 } from "./appliedSettings.ts";
-import type { PreviousUpdate, RolloutRecord } from "./read.ts";
+import type { RolloutRecord } from "./formats.ts";
+import type { PreviousUpdate } from "./read.ts";
 import { findOmittedUsers, withOmittedUsers } from "./users/omittedUsers.ts";
 
 /** Marks a setting that an edit removes. It cannot be confused with a value, because JSON text is never empty. */
@@ -68,10 +69,8 @@ export function restoreWithLeftOut(
 function collectLeftOut(previous: PreviousUpdate, next: AppliedSettingsByPath): AppliedSettingsByPath {
   const { applied = {}, record } = previous;
   const topics = Object.entries(applied).filter(([path]) => TOPIC_PATH.test(path) && !(path in next));
-  const users = [...interruptedDeploymentSettings(previous), applied].flatMap((values) =>
-    Object.entries(findOmittedUsers(values, next)),
-  );
-  const all = { ...record?.leftOut, ...Object.fromEntries([...topics, ...users]) };
+  const users = findOmittedUsers([...interruptedDeploymentSettings(previous), applied], next);
+  const all = { ...record?.leftOut, ...Object.fromEntries(topics), ...users };
   const exists = (path: string): boolean =>
     ["present", "locked"].includes((readAppliedValue(all, path) as { state?: string } | null)?.state ?? "");
   return Object.fromEntries(Object.entries(all).filter(([path]) => exists(path)));

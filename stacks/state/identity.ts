@@ -16,9 +16,10 @@ import type { PlatformProviders } from "../provider.ts";
 import { automaticSettingMarkers } from "./automaticSettings.ts";
 import { isOutputKnown } from "./engineCalls.ts";
 import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from "./existingVolumes.ts";
+import { IDENTITY_RESOURCE_NAME, type RolloutRecord } from "./formats.ts";
 import { findChangedPools, formatRecordedPools, RECORDED_POOLS_KEY } from "./pools/recordedPools.ts";
 import { findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
-import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from "./read.ts";
+import { type PreviousUpdate } from "./read.ts";
 import type { UsedIdentities } from "./usedIdentities/format.ts";
 import { USED_IDENTITIES_KEY } from "./usedIdentities/stored.ts";
 

@@ -15,9 +15,10 @@ import { getAtPath, parseSettingPath } from "../../components/shared/settings/pa
 import { isRestartOnly, isSharedByNodes } from "../settings/schemaKeys.ts";
 import { teamProblemRelocator } from "../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
+import type { RolloutRecord } from "./formats.ts";
 import { withDeploymentHistory } from "./history.ts";
 import { defaultPoolSize, findBrokerChanges } from "./pools/brokerChanges.ts";
-import type { PreviousUpdate, RolloutRecord } from "./read.ts";
+import type { PreviousUpdate } from "./read.ts";
 import { formatPodSetLines } from "./restartPlan.ts";
 
 export const isUnfinished = ({ record, stepsFinished }: PreviousUpdate): boolean =>

@@ -10,7 +10,7 @@ import { defaultKafkaVersion, findKafkaVersionInfo } from "../../kafka/versions.
 import { buildSettingsLayers } from "../settings/layers.ts";
 import { parseSettingsLayers } from "../settings/parse.ts";
 import { type AppliedSettingsByPath, readAppliedValue } from "./appliedSettings.ts";
-import type { RolloutRecord } from "./read.ts";
+import type { RolloutRecord } from "./formats.ts";
 
 /**
  * Returns the setting overrides that keep a stack on the Kafka release line (major and minor version) that it was last

@@ -17,8 +17,8 @@ import {
   formatSettingChange,
   toAppliedSettings,
 } from "./appliedSettings.ts";
+import type { PodTemplateDigests } from "./formats.ts";
 import { type LabelledPodSet, labelPodSets } from "./pools/podSetLabels.ts";
-import type { PodTemplateDigests } from "./read.ts";
 import { findRestartCauses, podTemplateDigest } from "./restartCauses.ts";
 
 export interface PodSetChange {

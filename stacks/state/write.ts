@@ -26,7 +26,6 @@ import {
   PLAN_OUTPUT_NAMES,
   type PlanOutputs,
   type PodTemplateDigests,
-  type PreviousUpdate,
   REUSED_VALUES_STASH_NAME,
   type RecordedHeldChange,
   ROLLOUT_STASH_NAME,
@@ -34,7 +33,8 @@ import {
   type RolloutRecord,
   type StoredFinishedUpdateRecord,
   type StoredRolloutRecord,
-} from "./read.ts";
+} from "./formats.ts";
+import { type PreviousUpdate } from "./read.ts";
 import { podTemplateDigests } from "./restartPlan.ts";
 import { groupSettings } from "./settingGroups.ts";
 

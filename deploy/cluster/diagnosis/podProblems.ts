@@ -64,9 +64,14 @@ export function diagnoseContainer(pod: LabelledPod, container: ContainerStatus):
     return { kind: "out of memory", remedy: `${memoryRemedy(pod, name)}, and deploy again.` };
   // The restart count also includes old restarts, so one crash after a long run is not a loop.
   if (!isCrashLooping(container) || !isContainerFailing(container)) return undefined;
+  return { kind: "crashing", remedy: settingRemedy(pod, name) };
+}
+
+/** Returns the remedy for a container that fails for a reason that only its log or its status shows. */
+export function settingRemedy(pod: LabelledPod, container: string): string {
   const section = SETTINGS_SECTION_BY_APP[appOf(pod)];
-  const example = name === "kafka" && section !== undefined ? `, such as ${section}.jvmOptions,` : "";
-  return { kind: "crashing", remedy: `If a setting${example} is the cause, correct it and deploy again.` };
+  const example = container === "kafka" && section !== undefined ? `, such as ${section}.jvmOptions,` : "";
+  return `If a setting${example} is the cause, correct it and deploy again.`;
 }
 
 function imageSettingOf(pod: LabelledPod, container: string): string {

@@ -18,7 +18,7 @@ import { wrongClusterError } from "../../../stacks/ownership/problems.ts";
 import { judgeCluster } from "../../../stacks/ownership/verdict.ts";
 import { PREFLIGHT_RULE } from "../../../stacks/settings/rules/inCluster.ts";
 import { restoreAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
-import { parseAppliedOutput } from "../../../stacks/state/read.ts";
+import { parseAppliedOutput } from "../../../stacks/state/formats.ts";
 import type { EngineOptions } from "../../engine/engine.ts";
 import { RefusedByRuleError } from "../../engine/errors.ts";
 import { currentIsoDate } from "../../stackSettings.ts";

@@ -11,7 +11,7 @@ import {
   restoreAppliedSettings,
   toAppliedSettings,
 } from "../appliedSettings.ts";
-import type { RolloutRecord } from "../read.ts";
+import type { RolloutRecord } from "../formats.ts";
 
 type BrokerChanges = Pick<RolloutRecord, "formerBrokers" | "joinedFrom" | "leavingBrokers" | "joiningBrokers">;
 

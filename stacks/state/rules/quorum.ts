@@ -21,7 +21,7 @@ import {
   immutableSettingFindings,
   keepAppliedValueRemedy,
 } from "./rule.ts";
-import { REPLICATION_CHANGED_RULE_ID } from "./topics.ts";
+import { REPLICATION_CHANGED_RULE_ID } from "./topicReplication.ts";
 
 const STATIC_REASON = "the quorum is static, and nodes that disagree about its voters can elect two leaders";
 

@@ -4,7 +4,7 @@
  */
 
 import type { SettingsRule } from "../../../components/rule.ts";
-import type { Settings } from "../../../components/settings.ts";
+import type { Settings, TopicSettings } from "../../../components/settings.ts";
 import { memoize } from "../../../components/shared/memoize.ts";
 import { formatSettingPath, getAtPath } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
@@ -145,3 +145,15 @@ export const appliedUsers = memoize(({ users }: Partial<Pick<AppliedSettings, "u
     ),
   ),
 );
+
+/** Returns the old and the new entry of each topic that is present both before and after the change. */
+export function remainingTopics(
+  previous: AppliedSettings,
+  next: Settings,
+): { before: TopicSettings; after: TopicSettings }[] {
+  const old = new Map(previous.topics.items.map((topic) => [topic.name, topic]));
+  return next.topics.items.flatMap((after) => {
+    const before = old.get(after.name);
+    return before?.state === "present" && after.state === "present" ? [{ before, after }] : [];
+  });
+}

@@ -17,6 +17,8 @@ import { SECURITY_CHANGE_RULES } from "./security.ts";
 import { STORAGE_CHANGE_RULES } from "./storage.ts";
 import { TIERED_STORAGE_CHANGE_RULES } from "./tieredStorage.ts";
 import { TOKEN_CHANGE_RULES } from "./tokens.ts";
+import { REPLICATION_CHANGE_RULE } from "./topicReplication.ts";
+import { RETENTION_CHANGE_RULES } from "./topicRetention.ts";
 import { TOPIC_CHANGE_RULES } from "./topics.ts";
 import { USER_CHANGE_RULES } from "./users.ts";
 import { VERSION_CHANGE_RULES } from "./versions.ts";
@@ -38,7 +40,7 @@ export const CHANGE_RULES_BY_SUBJECT: Readonly<Record<string, readonly ChangeRul
   "Changes to broker pools": POOL_CHANGE_RULES,
   "Changes to the quorum": QUORUM_CHANGE_RULES,
   "Upgrades and migrations": [...VERSION_CHANGE_RULES, OLD_CLIENTS_CHANGE_RULE, ...MIGRATION_CHANGE_RULES],
-  "Changes to topics": TOPIC_CHANGE_RULES,
+  "Changes to topics": [...RETENTION_CHANGE_RULES, ...TOPIC_CHANGE_RULES, REPLICATION_CHANGE_RULE],
   "Changes to tiered storage": TIERED_STORAGE_CHANGE_RULES,
   "Changes to users and credentials": [...USER_CHANGE_RULES, ...TOKEN_CHANGE_RULES, ...CLIENT_CERTIFICATE_CHANGE_RULES],
   "Changes to listeners": [

@@ -56,10 +56,15 @@ function remainingUsers(previous: AppliedSettings, next: Settings): RemainingUse
 }
 
 function describeLeftovers(name: string, user: UserSettings): string {
+  const { serviceAccounts = [], subjects = [] } = user;
+  const revoked = [
+    ...(certificatePrincipals(name, user).length > 0 ? ["certificates"] : []),
+    ...(serviceAccounts.length + subjects.length > 0 ? ["tokens"] : []),
+  ];
   const forPassword = "its password and ACLs stay in Kafka";
-  if (certificatePrincipals(name, user).length === 0) return forPassword;
-  const forCertificates = "its certificates lose their ACLs at once";
-  return user.password === false ? forCertificates : `${forCertificates}, but ${forPassword}`;
+  if (revoked.length === 0) return forPassword;
+  const forRevoked = `its ${revoked.join(" and ")} lose their ACLs at once`;
+  return user.password === false ? forRevoked : `${forRevoked}, but ${forPassword}`;
 }
 
 interface SecretOwner {

@@ -5,6 +5,7 @@
 import type { UserSettings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { selfServiceTeams } from "../../../components/teams/settingsView.ts";
+import { needsTeamKey } from "../../../components/users/teamKey.ts";
 import {
   type AppliedSettings,
   type AppliedSettingsByPath,
@@ -28,11 +29,15 @@ function readUsers(values: AppliedSettingsByPath): Readonly<Record<string, UserS
   return entries.length === 0 ? {} : toAppliedSettings(Object.fromEntries(entries)).users.items;
 }
 
-/** Returns one entry for each user that `before` declares and `next` omits. */
-export function findOmittedUsers(before: AppliedSettingsByPath, next: AppliedSettingsByPath): AppliedSettingsByPath {
+/** Returns one entry for each user that any of `earlier` declares and `next` omits. The last declaration wins. */
+export function findOmittedUsers(
+  earlier: readonly AppliedSettingsByPath[],
+  next: AppliedSettingsByPath,
+): AppliedSettingsByPath {
   const declared = readUsers(next);
   return Object.fromEntries(
-    Object.entries(readUsers(before))
+    earlier
+      .flatMap((values) => Object.entries(readUsers(values)))
       .filter(([name]) => !Object.hasOwn(declared, name))
       .map(([name, user]) => [formatSettingPath(["users", "items", name]), JSON.stringify(user)]),
   );
@@ -63,8 +68,7 @@ export function withOmittedUsers(
   const omitted = Object.entries(readUsers(leftOut));
   if (omitted.length === 0) return settings;
   const [{ items }, lastAppliedUsers] = [settings.users, readUsers(applied)];
-  const hasTeamKey =
-    selfServiceTeams(settings).length > 0 || Object.values(items).some(({ team }) => team !== undefined);
+  const hasTeamKey = needsTeamKey(items, selfServiceTeams(settings).length > 0);
   const existing = omitted
     .filter(([name]) => !Object.hasOwn(lastAppliedUsers, name))
     .map(([name, user]) => [name, toExistingUser(user, hasTeamKey)] as const);

@@ -15,7 +15,7 @@ import { platformLabels } from "../../../components/shared/labels.ts";
 import { reconcileCommand } from "../../../components/topics/job/index.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
-import type { RolloutRecord } from "../../../stacks/state/read.ts";
+import type { RolloutRecord } from "../../../stacks/state/formats.ts";
 import { readCommandInput } from "../../support/agent/commandInputs.ts";
 import { testAgentRuntime, testCluster, testIdentity } from "../../support/mocks/fixtures.ts";
 import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";

@@ -8,8 +8,8 @@ import { type AppliedSettingsByPath, flattenAppliedSettings } from "../../../sta
 import { applyAutomaticSettings, automaticSettingMarkers } from "../../../stacks/state/automaticSettings.ts";
 import type { ClusterTraits } from "../../../stacks/state/clusterTraits.ts";
 import type { ExistingVolumes } from "../../../stacks/state/existingVolumes.ts";
+import type { RolloutRecord } from "../../../stacks/state/formats.ts";
 import { createRolloutRecord } from "../../../stacks/state/interrupted.ts";
-import type { RolloutRecord } from "../../../stacks/state/read.ts";
 import { runWithMocks } from "../../support/mocks/world.ts";
 
 const STACK: SettingsInput = { rackAwareness: { enabled: true }, kafka: { storage: { class: "gp3" } } };

@@ -7,7 +7,7 @@ import { COMPONENT_TABLE } from "../../../components/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
-import type { RolloutRecord } from "../../../stacks/state/read.ts";
+import type { RolloutRecord } from "../../../stacks/state/formats.ts";
 import { ARCHIVES, STORE } from "../../cases/tieredStorage.ts";
 import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
 import { runWithMocks } from "../../support/mocks/world.ts";

@@ -5,7 +5,7 @@ import type { SettingsInput } from "../../../components/schema.ts";
 import { openPlanChannel } from "../../../deploy/engine/planChannel.ts";
 import type { PlanRequest } from "../../../stacks/plan/handover.ts";
 import type { PlatformPlan } from "../../../stacks/plan/types.ts";
-import type { RolloutRecord } from "../../../stacks/state/read.ts";
+import type { RolloutRecord } from "../../../stacks/state/formats.ts";
 import { runWithMocks } from "../../support/mocks/world.ts";
 
 type Outputs = Readonly<Record<string, unknown>>;

@@ -11,7 +11,7 @@ import {
   parseFinishedUpdateRecord,
   parseRolloutRecord,
   type RolloutRecord,
-} from "../../../stacks/state/read.ts";
+} from "../../../stacks/state/formats.ts";
 import { writeRolloutRecord } from "../../../stacks/state/write.ts";
 import { type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
 import { settings as resolveSettings } from "../../support/settings/deployments.ts";

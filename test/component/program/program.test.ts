@@ -9,7 +9,7 @@ import { createProviders } from "../../../stacks/provider.ts";
 import { readPulumiConfig } from "../../../stacks/settings/files/source.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import type { StateResources } from "../../../stacks/state/engineCalls.ts";
-import type { RolloutRecord } from "../../../stacks/state/read.ts";
+import type { RolloutRecord } from "../../../stacks/state/formats.ts";
 import { workloadsWithPods } from "../../support/mocks/invariants.ts";
 import { GOLDEN_STACKS, recordedStack, STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
 import { inputAt, type RecordedResource, runWithMocks } from "../../support/mocks/world.ts";
@@ -325,7 +325,7 @@ describe("the restart plan", function () {
     const [line = "", ...because] = (await after(larger, true)) as string[];
     assert.match(line, /^brokers: kafka-0 restarts, with downtime, because of$/);
     assert.ok(
-      because.some((why) => /kafka\.terminationGrace: \d+ → 301000/.test(why)),
+      because.some((why) => /kafka\.terminationGrace: 1m → 301s/.test(why)),
       because.join("\n"),
     );
     assert.deepEqual(

@@ -14,7 +14,7 @@ import { KafkaPlatform, type KafkaPlatformComponent, kafkaPlatform } from "../..
 import { loadKubeconfig } from "../../../stacks/apiServer/kubeconfig.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
 import type { StateResources } from "../../../stacks/state/engineCalls.ts";
-import type { RolloutRecord } from "../../../stacks/state/read.ts";
+import type { RolloutRecord } from "../../../stacks/state/formats.ts";
 import { expectSecret, inputAt, type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
 
 /** Creates a provider whose cluster the checks cannot query. Providers with the same folder count as one cluster. */

@@ -14,7 +14,8 @@ import {
   READ_STACK_RESOURCES_TOKEN,
   type StateResources,
 } from "../../../stacks/state/engineCalls.ts";
-import { platformLocation, ROLLOUT_STASH_NAME, type RolloutRecord } from "../../../stacks/state/read.ts";
+import { ROLLOUT_STASH_NAME, type RolloutRecord } from "../../../stacks/state/formats.ts";
+import { platformLocation } from "../../../stacks/state/read.ts";
 import { mockState, type ProviderCall } from "./providerMocks.ts";
 import {
   parseReadResourceRequest,

@@ -4,7 +4,7 @@ import { findChangesSincePreview } from "../../../stacks/plan/confirmed.ts";
 import { PLAN_FOLDER_ENV, readPlanRequest, writePlanReport } from "../../../stacks/plan/handover.ts";
 import { formatPlanWarnings } from "../../../stacks/plan/text.ts";
 import type { PlatformPlan } from "../../../stacks/plan/types.ts";
-import { PLATFORM_RESOURCE_TYPE, ROLLOUT_STASH_NAME } from "../../../stacks/state/read.ts";
+import { PLATFORM_RESOURCE_TYPE, ROLLOUT_STASH_NAME } from "../../../stacks/state/formats.ts";
 
 /** Calls `work` with the folder in the environment, where the program finds it. */
 export function inPlanFolder<T>(folder: string | undefined, work: () => T): T {

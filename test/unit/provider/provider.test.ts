@@ -27,7 +27,7 @@ import {
   type PulumiTypeSpec,
 } from "../../../provider/schema.ts";
 import { PRESETS_BY_NAME } from "../../../stacks/presets/index.ts";
-import { PLAN_OUTPUT_NAMES } from "../../../stacks/state/read.ts";
+import { PLAN_OUTPUT_NAMES } from "../../../stacks/state/formats.ts";
 import { writePluginLauncher } from "../../support/engine/languages.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../support/settings/allComponents.ts";
 import { loadTestSettings } from "../../support/settings/load.ts";

@@ -155,6 +155,8 @@ describe("pod defaults", () => {
       { name: "memory", emptyDir: { medium: "Memory", sizeLimit: "1Gi" } },
     ];
     assert.equal(growth("kafka-ui", { "additions.kafka-ui": { volumes } }), 1024);
+    const withExponent = [{ name: "disk", emptyDir: { sizeLimit: "2e9" } }];
+    assert.equal(growth("kafka-ui", { "additions.kafka-ui": { volumes: withExponent } }), 1908);
     assert.equal(request("kafka-ui", { "additions.kafka-ui.ephemeralStorage": "2Gi" }), "2176Mi");
   });
 

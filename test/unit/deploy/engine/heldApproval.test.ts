@@ -8,7 +8,7 @@ import { createPlanRecorder, type FingerprintPart, fingerprintPlan } from "../..
 import { listUnapprovedEffects, predictUnapprovedEffects } from "../../../../deploy/plan/heldApproval.ts";
 import { losses } from "../../../../deploy/plan/notices.ts";
 import type { PlatformPlan } from "../../../../stacks/plan/types.ts";
-import { PLATFORM_RESOURCE_TYPE } from "../../../../stacks/state/read.ts";
+import { PLATFORM_RESOURCE_TYPE } from "../../../../stacks/state/formats.ts";
 import { merge, running } from "../../../support/maintenance/decisions.ts";
 import { planAfter, planWith, previewOf } from "../../../support/plans.ts";
 import { type LibraryProject, openLibraryProject } from "../../../support/releasedForms/library.ts";

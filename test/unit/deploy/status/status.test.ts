@@ -294,7 +294,7 @@ describe("status", () => {
     };
     Object.assign(pods[2].status?.containerStatuses?.[0] ?? {}, crashed);
     const text = formatStatus(await readThroughPortForwards());
-    const remedy = /^ {4}(?:No node has room|If a setting is the cause).*/;
+    const remedy = /^ {4}(?:No node has room|If a setting, such as kafka.jvmOptions, is the cause).*/;
     assert.equal(text.split("\n").filter((line) => remedy.test(line)).length, 2, text);
     assert.deepEqual(
       text

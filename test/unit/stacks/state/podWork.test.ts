@@ -4,6 +4,7 @@ import { describePodSets } from "../../../../components/podTemplates.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
 import { planChanges } from "../../../../stacks/plan/changes.ts";
+import { parseRolloutRecord } from "../../../../stacks/state/formats.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.ts";
 import { readOversizedOrphans } from "../../../../stacks/state/livePods/orphans.ts";
@@ -11,7 +12,7 @@ import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.t
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
 import { findManualChanges, type LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
 import { listStoppedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
-import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
+import { type PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
 import { poolA } from "../../../support/settings/poolChanges.ts";

@@ -6,12 +6,13 @@ import { withEdits } from "../../../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../../../components/shared/settings/problem.ts";
 import type { MigrationPhase } from "../../../../../kafka/coordination.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
+import { parseRolloutRecord } from "../../../../../stacks/state/formats.ts";
 import {
   formatInterruptedRemedy,
   nextRolloutRecord,
   unfinishedNodeSettings,
 } from "../../../../../stacks/state/interrupted.ts";
-import { type PreviousUpdate, parseRolloutRecord } from "../../../../../stacks/state/read.ts";
+import { type PreviousUpdate } from "../../../../../stacks/state/read.ts";
 import { formatPodSetLines } from "../../../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
 import { loadTeamSettings, uncheckedSettings } from "../../../../support/settings/changes.ts";

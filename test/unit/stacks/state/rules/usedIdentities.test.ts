@@ -6,9 +6,10 @@ import { SettingsError, type SettingsProblem } from "../../../../../components/s
 import { openCertificateGenerations } from "../../../../../kafka/access/certificatePrincipals.ts";
 import { deepMergeSettings } from "../../../../../stacks/settings/merge.ts";
 import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
+import { resolveProgress } from "../../../../../stacks/state/formats.ts";
 import { findClusterIdentity } from "../../../../../stacks/state/identity.ts";
 import { formatRecordedPools, RECORDED_POOLS_KEY } from "../../../../../stacks/state/pools/recordedPools.ts";
-import { type PreviousUpdate, resolveProgress } from "../../../../../stacks/state/read.ts";
+import { type PreviousUpdate } from "../../../../../stacks/state/read.ts";
 import { assertSafeChange } from "../../../../../stacks/state/rules/check.ts";
 import { inspectCertificateSecrets } from "../../../../../stacks/state/usedIdentities/certificateSecrets.ts";
 import { NO_USED_IDENTITIES, recordDeployment } from "../../../../../stacks/state/usedIdentities/record.ts";

@@ -12,6 +12,11 @@ const withCertificateListener = (items: NonNullable<NonNullable<SettingsInput["u
   users: { items },
 });
 
+const withTokens = (items: NonNullable<NonNullable<SettingsInput["users"]>["items"]>): SettingsInput => ({
+  security: { mode: "scram-tls", tokens: { client: { issuer: "kubernetes" } } },
+  users: { items },
+});
+
 export const USERS: ChangeCases = {
   "password-replaced-at-once": [
     {
@@ -79,6 +84,14 @@ export const USERS: ChangeCases = {
       good: user({ state: "absent" }),
       at: "users.items.orders",
       says: "state=absent",
+    },
+    {
+      what: "a removed user that has tokens but no password",
+      from: withTokens({ orders: { password: false, serviceAccounts: ["shop/orders"] } }),
+      bad: withTokens({}),
+      good: withTokens({ orders: { state: "absent" } }),
+      at: "users.items.orders",
+      says: "its tokens lose their ACLs at once.",
     },
   ],
 };
