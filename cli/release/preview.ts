@@ -31,7 +31,7 @@ export async function previewRelease(
   project: SubprocessContext,
   release: string,
   args: readonly string[],
-  say: (line: string) => void,
+  logLine: (line: string) => void,
 ): Promise<ReleasePreview> {
   const scratch = await mkdtemp(join(tmpdir(), "kafka-platform-release-"));
   // An exit handler also removes the copy, because it contains ignored files that may be secret, and `process.exit`
@@ -41,7 +41,7 @@ export async function previewRelease(
   };
   process.once("exit", remove);
   try {
-    say(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
+    logLine(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
     const {
       project: cwd,
       platform,
@@ -52,7 +52,7 @@ export async function previewRelease(
     const changelog = existsSync(file) ? readFileSync(file, "utf8") : "";
     const installed = platform === cwd ? await findReleaseOfClone(project, changelog, version) : version;
     const notes = extractUpgradeNotes(changelog, installed);
-    say("Previewing with it …");
+    logLine("Previewing with it …");
     const command = [join(platform, "deploy", "command.mjs"), "deploy", "preview", ...args];
     const result = await runSubprocess({ ...project, cwd }, process.execPath, command);
     return { ...result, release: { installed, next, notes: notes ?? null } };

@@ -28,7 +28,7 @@ export interface BrokerThrottleRate {
 
 /** The state that all throttle operations of one run share. */
 export interface ThrottleContext {
-  readonly say?: Log;
+  readonly logLine?: Log;
   readonly replicas?: ThrottledReplicaLists;
 }
 
@@ -102,9 +102,9 @@ export async function throttleMoves(
   state: ClusterState,
   moves: readonly PartitionMove[],
   rate: number,
-  { say, replicas = new ThrottledReplicaLists(say) }: ThrottleContext = {},
+  { logLine, replicas = new ThrottledReplicaLists(logLine) }: ThrottleContext = {},
 ): Promise<void> {
-  await setRates(cluster, state.brokers, rate, true, say);
+  await setRates(cluster, state.brokers, rate, true, logLine);
   await replicas.add(cluster, state, moves);
 }
 

@@ -44,7 +44,7 @@ export interface RequestRuleInput<T> {
   readonly team: Team;
   /** The team's whole request. */
   readonly request: TeamRequest;
-  readonly around: RequestValidationContext;
+  readonly validation: RequestValidationContext;
   readonly owners: TeamOwnerLookup;
 }
 export type RequestProblemDetails = Pick<RequestProblem, "found" | "expected" | "remedy">;

@@ -94,7 +94,11 @@ class Rollback {
   }
 
   #retry<T>(attempt: () => Promise<T>): Promise<T> {
-    return retryUntilDeadline("the API server", { deadline: Date.now() + GRACE_MS, say: this.#context.say }, attempt);
+    return retryUntilDeadline(
+      "the API server",
+      { deadline: Date.now() + GRACE_MS, logLine: this.#context.logLine },
+      attempt,
+    );
   }
 
   /**
@@ -183,14 +187,14 @@ class Rollback {
     for (const { name, state, lastState } of first?.pod ? listContainers(first.pod) : []) {
       const { exitCode, message } = state?.terminated ?? lastState?.terminated ?? {};
       if (!exitCode || !message) continue;
-      this.#context.say(`The last output of container ${name} in ${first?.name}:`);
-      for (const line of toSafeLogLines(toTextLog(message))) this.#context.say(`  ${line}`);
+      this.#context.logLine(`The last output of container ${name} in ${first?.name}:`);
+      for (const line of toSafeLogLines(toTextLog(message))) this.#context.logLine(`  ${line}`);
     }
   }
 
   /** @returns a sentence about the StatefulSet if it was not restored completely */
   async #restore(set: DeployedNodeSet, record: RollbackRecord): Promise<string | undefined> {
-    const { api, lease, say, job } = this.#context;
+    const { api, lease, logLine, job } = this.#context;
     const target = {
       name: set.name,
       generation: this.#initial.get(set)?.metadata.generation,
@@ -212,7 +216,7 @@ class Rollback {
     const failure = await attempt((objects) => restoreConfig(api, objects, set.name));
     if (failure !== undefined)
       return `${listSets([set])} has its old pod template again, but every pod that is lost returns with the new properties, because ${failure}.`;
-    say(`Rolled StatefulSet ${set.name} back to the pod template of the last finished deployment.`);
+    logLine(`Rolled StatefulSet ${set.name} back to the pod template of the last finished deployment.`);
     return undefined;
   }
 

@@ -222,7 +222,7 @@ describe("`next volumes`", () => {
     const own = (): VolumeReplacementContext => ({
       applied: state.applied,
       settings,
-      say: () => undefined,
+      logLine: () => undefined,
       confirm: () => step("confirm"),
       pause: {
         during: async (work) => {
