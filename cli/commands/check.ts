@@ -97,10 +97,7 @@ export function formatWindows({ maintenance }: Pick<Settings, "maintenance">, no
 /** `podDefaults` affects the requests only if anti-affinity is required, so other stacks need no note. */
 function formatAssumptions({ settings, chosenPaths }: LoadedStackSettings): string[] {
   if (!chosenPaths.includes("podDefaults") || settings.scheduling.antiAffinity !== "required") return [];
-  return [
-    `These requests are for a new stack, which gets podDefaults: ${LATEST_POD_DEFAULTS}. For a stack from before release 0.5.0, add --set podDefaults=1.`,
-    "",
-  ];
+  return ["These requests are for a new stack. For a stack from before release 0.5.0, add --set podDefaults=1.", ""];
 }
 
 function formatResourceRequests(settings: Settings): string[] {

@@ -53,6 +53,7 @@ export function verifyJobExpectations(settings: Settings): Pick<KafkaVerifyArgs,
       controllers: withoutPodTuning(controllers),
       names,
       listeners,
+      ...(settings.externalAccess.enabled && { hasExternalListener: true }),
       topics,
     },
   };

@@ -190,6 +190,11 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     "The cluster's API server does not answer. Check the kubeconfig, its context and the network.",
   ],
   [
+    /passphrase must be set with PULUMI_CONFIG_PASSPHRASE|incorrect passphrase/,
+    "Export the passphrase that was chosen in `pulumi stack init`, and run the same command again. To enter it without showing it, run " +
+      "`read -rs PULUMI_CONFIG_PASSPHRASE && export PULUMI_CONFIG_PASSPHRASE`.",
+  ],
+  [
     /because it is protected/,
     "The resource is protected because it holds data. docs/runbooks/uninstall.md shows how to delete it, and what `pulumi state unprotect` leaves behind.",
   ],

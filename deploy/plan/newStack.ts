@@ -60,6 +60,6 @@ export function describeNewStack(values: AppliedSettingsByPath): string[] {
       ({ name, namespaces = [] }) => `listener ${name} without authentication, for ${namespaces.join(", ")}`,
     ),
     ...formatNames("client namespace", Object.keys(clients.namespaces)),
-    ...(features.length > 0 ? [`optional components: ${features.join(", ")}`] : []),
+    ...(features.length > 0 ? [`also enabled: ${features.join(", ")}`] : []),
   ];
 }

@@ -85,7 +85,10 @@ export function findIgnoredKeys(
     problems.push(fileProblem(`${project}: ${formatRedacted(nested)}`, remedy));
   }
   if (outside.length > 0) {
-    const remedy = "add the line config: above them, and indent them by two spaces";
+    const place = Object.hasOwn(top, "config")
+      ? "move them below the existing line config:"
+      : "add the line config: above them";
+    const remedy = `${place}, and indent them by two spaces`;
     problems.push(fileProblem(`${formatKeyList(outside)} outside of config:`, remedy));
   }
   // A file without settings is fine if it imports Pulumi environments, because the engine adds their settings.

@@ -21,5 +21,6 @@ export function listStackFileNames(dir: string): string[] {
 /** Returns the stack that the user probably meant, or undefined if the name is right or nothing is similar. */
 export function suggestStackName(stack: string, known: readonly string[]): string | undefined {
   const name = basename(stack);
-  return known.includes(name) ? undefined : suggestSimilarWords(name, known)[0];
+  if (known.includes(name)) return undefined;
+  return suggestSimilarWords(name, known)[0] ?? known.find((other) => other.split(/[-_.]/).includes(name));
 }

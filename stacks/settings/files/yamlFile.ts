@@ -163,6 +163,14 @@ function explainSyntaxError(
   if (code === "TAG_RESOLVE_FAILED")
     return [found, "a plain value, because Pulumi does not evaluate tags", "write the value itself"];
   if (line.includes("{{")) return [`${found}, in a line with {{`, "YAML", "render the template first"];
+  // `pulumi stack init` appends such a line, so a setting that is appended afterwards becomes part of its value.
+  const [engineKey] = /^(?:encryptionsalt|encryptedkey|secretsprovider):/.exec(line) ?? [];
+  if (engineKey !== undefined && code === "BLOCK_AS_IMPLICIT_KEY")
+    return [
+      `indented lines after ${engineKey}`,
+      "all settings under config:",
+      `move the settings above the line ${engineKey}, so that they are under config:`,
+    ];
   if (code === "MULTILINE_IMPLICIT_KEY" || code === "BLOCK_AS_IMPLICIT_KEY")
     return [
       found,
@@ -208,6 +216,11 @@ function duplicateKeyProblem(document: Document, offset: number, file: string, l
     path: formatSettingPath(names),
     found: `the key a second time, in ${file} line ${line}`,
     expected: "each key once",
-    remedy: isTopic ? "merge the two topics into one, or rename one" : "remove one of the two",
+    remedy: isTopic ? "merge the two topics into one, or rename one" : duplicateKeyRemedy(path),
   };
 }
+
+const duplicateKeyRemedy = (path: readonly string[]): string =>
+  path.join() === "config"
+    ? "move all settings below the first config:, and remove the second"
+    : "remove one of the two";

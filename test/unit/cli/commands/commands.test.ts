@@ -101,7 +101,7 @@ describe("commands", function () {
           ...flags,
         ])
       ).stdout;
-    const NOTE = /^These requests are for a new stack, which gets podDefaults: 2\. .*--set podDefaults=1\.$/m;
+    const NOTE = /^These requests are for a new stack\. .*--set podDefaults=1\.$/m;
 
     it("reports the requests of a new stack, and states that assumption", async () => {
       const stdout = await check();

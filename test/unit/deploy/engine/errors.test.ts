@@ -127,6 +127,16 @@ describe("deploy: the classification of engine failures", () => {
     );
   });
 
+  it("explains a missing and a wrong passphrase", () => {
+    const messageFor = (reason: string): string => {
+      const stderr = `error: getting stack configuration: get stack secrets manager: ${reason}`;
+      return classifyEngineFailure(new Error(`code: 255\n stdout: \n stderr: ${stderr}\n err?: x`), context()).message;
+    };
+    const missing = "passphrase must be set with PULUMI_CONFIG_PASSPHRASE or PULUMI_CONFIG_PASSPHRASE_FILE";
+    for (const reason of [missing, "incorrect passphrase"])
+      assert.match(messageFor(reason), /^Export the passphrase that was chosen in `pulumi stack init`/m);
+  });
+
   it("adds a remedy to known error messages", () => {
     const said = "0/1 nodes are available: 1 Insufficient memory.";
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));

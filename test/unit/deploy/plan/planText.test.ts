@@ -242,7 +242,7 @@ Warnings:
     const plan = planOf([applied(undefined, input), object("create", "StatefulSet kafka", { next: { replicas: 3 } })]);
     assert.match(
       linesOf(plan, "New stack").join("\n"),
-      /^Kafka \d\S+ in namespace kafka, .*\n3 brokers with a volume of \d+Gi each.*\n1 topic: orders\noptional components: ui$/,
+      /^Kafka \d\S+ in namespace kafka, .*\n3 brokers with a volume of \d+Gi each.*\n1 topic: orders\nalso enabled: ui$/,
     );
     assert.deepEqual(linesOf(plan, "Pods"), ["StatefulSet kafka: 3 pods are added"]);
     assert.deepEqual(linesOf(planOfSettings({}, input), "New stack"), []);

@@ -150,6 +150,7 @@ If you accept the risk, set allowUnsafe under \`config:\` in the stack file as f
     );
     assert.match(new SettingsNotFoundError("shpo", join(dir, "Pulumi.shpo.yaml")).message, /Did you mean "shop"\?/);
     assert.match(new StackNotFoundError("shpo", undefined, "", ["shop"]).message, /Did you mean "shop"\?/);
+    assert.match(new StackNotFoundError("fleet", undefined, "", ["fleet-eu"]).message, /Did you mean "fleet-eu"\?/);
     const undeployed = new StackNotFoundError("shop", undefined, "", ["shop", "ship"]).message;
     assert.match(undeployed, /logged in to\. If it runs on the local cluster, add --local\./);
   });

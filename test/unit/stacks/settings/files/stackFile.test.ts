@@ -153,6 +153,20 @@ describe("stack files", () => {
     it("are refused if the key is not indented under config:", () => {
       const [problem] = refusal(`${GOOD}kafka: { replicas: 5 }\n`);
       assert.equal(problem?.found, "kafka outside of config:");
+      assert.match(problem?.remedy ?? "", /^move them below the existing line config:/);
+    });
+
+    it("are refused with the cause if they were appended after the line that `pulumi stack init` adds", () => {
+      const problems = refusal(`${GOOD}encryptionsalt: v1:abc=:v1:def\n  kafka-platform:kubernetes: { context: eu }\n`);
+      assert.deepEqual(
+        problems.map(({ path, remedy }) => [path, remedy]),
+        [["Pulumi.x.yaml:4", "move the settings above the line encryptionsalt:, so that they are under config:"]],
+      );
+    });
+
+    it("are not to be removed if they are below a second config:", () => {
+      const [problem] = refusal(`${GOOD}config:\n  kafka-platform:kubernetes: { context: eu }\n`);
+      assert.equal(problem?.remedy, "move all settings below the first config:, and remove the second");
     });
 
     it("are accepted if the key defines an anchor that is used, or belongs to a provider", () => {
