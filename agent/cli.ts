@@ -123,7 +123,7 @@ function createCommandContext(flags: CommonFlags, env: NodeJS.ProcessEnv, out: R
     timeout,
     clusterId: env["CLUSTER_ID"],
     deadline: Date.now() + timeout,
-    retry: () => ({ deadline: Date.now() + timeout, logLine: out.progress }),
+    retry: () => ({ deadline: Date.now() + timeout, say: out.progress }),
     login: () => (clientConfig === undefined ? "" : readTextFile(clientConfig)),
     connected: async (body, requestTimeout) => {
       const { createKafkaClusterClient } = await import("../kafka/client/connection.ts");

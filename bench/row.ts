@@ -19,7 +19,7 @@ export interface BenchMeasurement {
 export interface BenchScenario {
   /** The name that selects this benchmark on the command line. */
   readonly name: string;
-  run(logLine: (line: string) => void): Promise<BenchMeasurement[]>;
+  run(say: (line: string) => void): Promise<BenchMeasurement[]>;
 }
 
 /** Returns the number of rounds that `BENCH_ROUNDS` asks for, or else the benchmark's default. */

@@ -88,7 +88,7 @@ const createWithRequests: TopicCreator = async (broker, cluster, { TeamRequestSe
   for (const team of TEAMS) ask(team, "all", teamRequestText(team, TOPICS_PER_TEAM));
   const start = performance.now();
   const options = { platform: () => PLATFORM, key: () => "bench", objects, clusterId: undefined, interval: 0 };
-  const server = new TeamRequestServer({ ...options, logLine: () => undefined });
+  const server = new TeamRequestServer({ ...options, say: () => undefined });
   while (!(await server.round(cluster, broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password))));
   const answers = TEAMS.map((team) => data("configmaps", "kafka-answer", team)["all"] ?? "none");
   const undone = answers.find((answer) => !answer.includes(`: ${TOPICS_PER_TEAM + 1} done`));
@@ -124,7 +124,7 @@ async function waitUntilServed(cluster: KafkaClusterClient): Promise<number> {
   };
   // Poll only one topic in a hundred at first, so that polling puts little load on the broker that is being measured.
   for (const names of [NAMES.filter((_, index) => index % 100 === 99), NAMES]) {
-    const retry = { deadline: Date.now() + TIMEOUT_MS, logLine: () => undefined };
+    const retry = { deadline: Date.now() + TIMEOUT_MS, say: () => undefined };
     await retryUntilDeadline("offsets", retry, () => listOffsets(names), { first: 250, longest: 250 });
   }
   return performance.now() - start;
@@ -136,7 +136,7 @@ async function waitUntilServed(cluster: KafkaClusterClient): Promise<number> {
  */
 async function waitUntilIdle(cluster: KafkaClusterClient): Promise<number> {
   const start = performance.now();
-  const retry = { deadline: Date.now() + TIMEOUT_MS, logLine: () => undefined };
+  const retry = { deadline: Date.now() + TIMEOUT_MS, say: () => undefined };
   const { acls: add } = userWithRole("last", { role: "consumer", topics: ["last"] });
   const actions = [{ kind: "rights", login: "last", add, remove: [] }];
   await applyAccessPlan(cluster, { actions }, { passwords: new Map() }, retry);
@@ -169,12 +169,8 @@ function profiled(cluster: KafkaClusterClient) {
   return { cluster: { ...cluster, call }, lines };
 }
 
-async function measure(
-  folder: string,
-  release: Checkout,
-  logLine: (line: string) => void,
-): Promise<BenchMeasurement[]> {
-  const libs = join(await ensureKafkaHome(join(folder, "kafka"), logLine), "libs", "*");
+async function measure(folder: string, release: Checkout, say: (line: string) => void): Promise<BenchMeasurement[]> {
+  const libs = join(await ensureKafkaHome(join(folder, "kafka"), say), "libs", "*");
   await runTimedProcess("javac", ["-cp", libs, "-d", folder, join(import.meta.dirname, "../java/CreateTopics.java")]);
   const onNewBroker =
     (name: string, side: TopicCreator, checkout = THIS_CHECKOUT) =>
@@ -186,7 +182,7 @@ async function measure(
       );
       try {
         // The broker opens its port before it can answer requests.
-        await retryUntilDeadline("the broker", { deadline: Date.now() + 60_000, logLine }, () =>
+        await retryUntilDeadline("the broker", { deadline: Date.now() + 60_000, say }, () =>
           broker.admin.call("any", "Metadata", [], false, false),
         );
         // The login is not part of the measurement.
@@ -203,7 +199,7 @@ async function measure(
           `${name}: ${formatMsAsSeconds(time)}, the client done after ${formatMsAsSeconds(clientTime)}, the broker after ${formatMsAsSeconds(idle)}; ${used}`,
           ...lines(),
         ])
-          logLine(line);
+          say(line);
         return { time, idle, processor: brokerCpuTime + client };
       } finally {
         await own.close();

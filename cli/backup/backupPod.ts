@@ -45,7 +45,7 @@ export interface BackupCommandRequest {
   readonly args: readonly string[];
   /** Whether the command changes the cluster. */
   readonly changes: boolean;
-  readonly logLine: (text: string) => void;
+  readonly say: (text: string) => void;
   /** Is called repeatedly with the pod's log so far. */
   readonly onLog?: ((log: string) => void) | undefined;
 }
@@ -92,16 +92,16 @@ export async function runBackupCommandInPod(
   access: KubeconfigSource,
   request: BackupCommandRequest,
 ): Promise<PodRunResult> {
-  const { namespace, role, logLine, onLog } = request;
+  const { namespace, role, say, onLog } = request;
   const { name, pod, running: job } = await prepareJob(access, request);
   const run = {
     namespace,
     seconds: DEADLINE_SECONDS_BY_COMMAND[role] ?? DEFAULT_DEADLINE_SECONDS,
     tailLines: FULL_LOG_LINES,
-    logLine,
+    say,
     onLog,
   };
   if (job === undefined) return await runOneOffJob(access, { ...run, name, pod });
-  logLine(`Job ${job} is already restoring these records. Waiting for it to finish.`);
+  say(`Job ${job} is already restoring these records. Waiting for it to finish.`);
   return await waitForJobResult(access, { ...run, job });
 }

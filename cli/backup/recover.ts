@@ -41,7 +41,7 @@ import { describeRecoveryStep, planRecoverySteps, type RecoveryStep } from "./re
 export interface RecoverOptions {
   /** If true, runs the steps. If false, only prints them. */
   readonly yes: boolean;
-  readonly logLine: (text: string) => void;
+  readonly say: (text: string) => void;
   /** The ID of the backup to restore. Defaults to the newest backup from before the recovery. */
   readonly backup?: string | undefined;
   /** The environment that contains the bucket's access keys. Defaults to `process.env`. */
@@ -69,7 +69,7 @@ export interface RecoveryReport {
 export async function recoverPlatform(
   stack: string,
   engine: EngineOptions,
-  { yes, logLine, backup, env = process.env, up = deployWithout }: RecoverOptions,
+  { yes, say, backup, env = process.env, up = deployWithout }: RecoverOptions,
 ): Promise<RecoveryReport> {
   const { access, settings } = resolveStackAccess(stack, engine);
   const namespace = settings.namespace.name;
@@ -85,13 +85,11 @@ export async function recoverPlatform(
   const state = initialRecoveryState(savedState, backup);
   const remainingSteps = steps.filter((step) => !state.done.includes(describeRecoveryStep(step)));
   if (keys)
-    logLine(
-      `+ Secret ${secretRef.secret} in namespace ${namespace}, with the access key from your environment variables`,
-    );
-  for (const step of steps) logLine(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
+    say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the access key from your environment variables`);
+  for (const step of steps) say(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
   if (!yes) {
     const count = remainingSteps.length + (keys ? 1 : 0);
-    logLine(`plan: ${pluralize(count, "step")}; nothing was changed. To start the recovery, add --yes`);
+    say(`plan: ${pluralize(count, "step")}; nothing was changed. To start the recovery, add --yes`);
     return {
       outcome: "planned",
       steps: listSteps(steps, state.done),
@@ -108,7 +106,7 @@ export async function recoverPlatform(
   const warnings = [...(state.warnings ?? [])];
   let backupId = state.backup;
   // An unattended deployment would start the components that must wait for the restored offsets and records.
-  await createCommandPause({ stack, access, namespace, logLine }, "backup recover", engine.target).during(async () => {
+  await createCommandPause({ stack, access, namespace, say }, "backup recover", engine.target).during(async () => {
     for (const step of remainingSteps) {
       const since = Date.now();
       const result = await runRecoveryStep(step, {
@@ -117,7 +115,7 @@ export async function recoverPlatform(
         access,
         namespace,
         state,
-        logLine,
+        say,
         backup: backupId,
         hasRestored: done.length > 0,
         up,
@@ -126,13 +124,13 @@ export async function recoverPlatform(
       warnings.push(...result.warnings);
       done.push(describeRecoveryStep(step));
       await writeRecoveryState(access, namespace, { ...state, done, backup: backupId, warnings });
-      logLine(`done in ${formatTimeSince(since)}: ${describeRecoveryStep(step)}`);
+      say(`done in ${formatTimeSince(since)}: ${describeRecoveryStep(step)}`);
     }
   });
   await deleteRecoveryState(access, namespace);
   const failing = await findFailingComponents(stack, engine);
-  for (const warning of warnings) logLine(warning);
-  logLine(`recovered in ${formatTimeSince(begin)}: applications can start${formatComponentProblems(failing)}`);
+  for (const warning of warnings) say(warning);
+  say(`recovered in ${formatTimeSince(begin)}: applications can start${formatComponentProblems(failing)}`);
   return {
     outcome: "recovered",
     steps: listSteps(steps, done),
@@ -224,7 +222,7 @@ interface RecoveryContext {
   readonly access: KubeconfigSource;
   readonly namespace: string;
   readonly state: RecoveryState;
-  readonly logLine: (text: string) => void;
+  readonly say: (text: string) => void;
   readonly backup: string | undefined;
   /** Whether the cluster may already contain restored data. */
   readonly hasRestored: boolean;
@@ -317,17 +315,13 @@ async function findLastBackupBeforeLoss(recovery: RecoveryContext): Promise<stri
   return parseId(found);
 }
 
-async function runCommandOrThrow(
-  name: string,
-  args: readonly string[],
-  { access, namespace, logLine }: RecoveryContext,
-) {
+async function runCommandOrThrow(name: string, args: readonly string[], { access, namespace, say }: RecoveryContext) {
   const changes = args.includes("--yes");
-  const result = await runBackupCommandInPod(access, { namespace, role: name, args, changes, logLine });
+  const result = await runBackupCommandInPod(access, { namespace, role: name, args, changes, say });
   if (!result.succeeded)
     throw new Error(
       `${result.log}\nFix the cause and run the same command again. The recovery continues from this step.`,
     );
-  if (changes) logLine(result.log);
+  if (changes) say(result.log);
   return result;
 }

@@ -49,7 +49,7 @@ const NEWEST_BACKUP = "latest";
 const FOLLOWED_COMMANDS: readonly AgentCommand[] = ["archive", "drill", "restore-records"];
 
 function toRequest({ namespace }: NamespaceTarget, role: AgentCommand, args: readonly string[]): BackupCommandRequest {
-  return { namespace, role, args, changes: args.includes(AGENT_YES_FLAG), logLine: printStderr };
+  return { namespace, role, args, changes: args.includes(AGENT_YES_FLAG), say: printStderr };
 }
 
 function createRunner(platform: NamespaceTarget, role: AgentCommand, ownArgs: readonly string[] = []): JobRunner {
@@ -194,12 +194,12 @@ export function runBackupRecover(
     const { recoverPlatform } = await import("../backup/recover.ts");
     const { engine } = await (await import("./target/engine.ts")).resolveEngineTarget(stack, input);
     const lines: string[] = [];
-    const logLine = (text: string): void => {
+    const say = (text: string): void => {
       lines.push(...text.split("\n"));
       printStderr(text);
     };
     const yes = input.yes === true && !input.dryRun;
-    const report = await recoverPlatform(stack, { ...engine, create: true }, { yes, logLine, backup });
+    const report = await recoverPlatform(stack, { ...engine, create: true }, { yes, say, backup });
     return { document: { ...report, lines }, exitCode: EXIT_CODES.done };
   });
 }

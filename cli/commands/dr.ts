@@ -37,7 +37,7 @@ function describeJob(
     args: [...selection, ...ownArgs, ...args],
   });
   return {
-    run: (args, onLog) => runDrJob(toRequest(args), { logLine: printStderr, onLog }),
+    run: (args, onLog) => runDrJob(toRequest(args), { say: printStderr, onLog }),
     shape: JOB_RESULT_SHAPES[agentCommand],
     isRunning: (args) => isDrJobRunning(toRequest(args)),
   };

@@ -7,7 +7,7 @@ import { resolveStackCluster, type StackInput } from "./target/cluster.ts";
 
 async function resolveTarget(input: StackInput): Promise<PauseTarget> {
   const { access, namespace } = await resolveStackCluster(input.stack, input);
-  return { stack: input.stack, access, namespace, logLine: printStderr };
+  return { stack: input.stack, access, namespace, say: printStderr };
 }
 
 export async function runPause(input: StackInput & OutputFlags & { readonly reason: string }): Promise<void> {

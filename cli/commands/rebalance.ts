@@ -29,7 +29,7 @@ const CODES_BY_OUTCOME: Readonly<Record<BalanceReport["outcome"], number>> = {
 
 export async function runRebalance(input: RebalanceInput): Promise<void> {
   const { stack, json } = input;
-  const target = { ...pinContext(await resolveStackCluster(stack, input)), logLine: json ? printStderr : printStdout };
+  const target = { ...pinContext(await resolveStackCluster(stack, input)), say: json ? printStderr : printStdout };
   const confirm = () =>
     requireConfirmation(`Move these replicas of stack "${stack}" in context ${target.context}?`, input);
   const report = await runBalanceFlow(target, input, confirm);
@@ -45,7 +45,7 @@ async function runBalanceFlow(
   if (flags.dryRun) return runBalanceJob(target, "plan");
   if (flags.pause) {
     const stopped = await stopBalanceJobs(target);
-    target.logLine(stopped.length > 0 ? `Stopped Job ${stopped.join(", ")}.` : "No Job is balancing.");
+    target.say(stopped.length > 0 ? `Stopped Job ${stopped.join(", ")}.` : "No Job is balancing.");
     return runBalanceJob(target, "finish");
   }
   const running = await followBalanceJob(target);

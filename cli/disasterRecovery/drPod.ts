@@ -82,12 +82,12 @@ export async function isDrJobRunning(request: DrJobRequest): Promise<boolean> {
 
 export async function runDrJob(
   request: DrJobRequest,
-  listeners: Pick<JobWatchOptions, "logLine" | "onLog">,
+  listeners: Pick<JobWatchOptions, "say" | "onLog">,
 ): Promise<PodRunResult> {
   const { access, namespace, agentCommand } = request;
   const { name, pod, running: job } = await prepareJob(request);
   const watch = { namespace, seconds: DEADLINE_SECONDS[agentCommand], tailLines: FULL_LOG_LINES, ...listeners };
   if (job === undefined) return runOneOffJob(access, { ...watch, name, pod });
-  listeners.logLine?.(`Job ${job} is already doing this. Waiting for it to finish.`);
+  listeners.say?.(`Job ${job} is already doing this. Waiting for it to finish.`);
   return waitForJobResult(access, { ...watch, job });
 }

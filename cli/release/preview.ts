@@ -31,7 +31,7 @@ export async function previewRelease(
   project: SubprocessContext,
   release: string,
   args: readonly string[],
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): Promise<ReleasePreview> {
   const scratch = await mkdtemp(join(tmpdir(), "kafka-platform-release-"));
   // An exit handler also removes the copy, because it contains ignored files that may be secret, and `process.exit`
@@ -41,7 +41,7 @@ export async function previewRelease(
   };
   process.once("exit", remove);
   try {
-    logLine(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
+    say(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
     const {
       project: cwd,
       platform,
@@ -52,7 +52,7 @@ export async function previewRelease(
     const changelog = existsSync(file) ? readFileSync(file, "utf8") : "";
     const installed = platform === cwd ? await findReleaseOfClone(project, changelog, version) : version;
     const notes = extractUpgradeNotes(changelog, installed);
-    logLine("Previewing with it …");
+    say("Previewing with it …");
     const command = [join(platform, "deploy", "command.mjs"), "deploy", "preview", ...args];
     const result = await runSubprocess({ ...project, cwd }, process.execPath, command);
     return { ...result, release: { installed, next, notes: notes ?? null } };

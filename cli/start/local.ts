@@ -214,17 +214,17 @@ export function requirementsForStart(
  */
 export async function prepareLocalTarget(
   stack: string,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
   onCluster?: (access: KubeconfigSource) => void,
   running?: LocalCluster,
 ): Promise<EngineOptions> {
   const cluster =
-    running ?? (await ensureLocalCluster(logLine, localClusterRequirements(tryLoadLocalSettings(stack), stack)));
+    running ?? (await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack), stack)));
   onCluster?.({ kubeconfig: cluster.kubeconfig });
-  const engine = await ensurePulumiEngine({ progress: logLine, fetch: true });
+  const engine = await ensurePulumiEngine({ progress: say, fetch: true });
   const missing = componentsOmittedLocally(stack, cluster);
   const text = describeOmittedComponents(stack, missing);
-  if (text !== undefined) logLine(text);
+  if (text !== undefined) say(text);
   const { kubeconfig } = cluster;
   const folder = resolveStateFolder({ kubeconfig }, true);
   return { ...prepareEngineOptions(stack, engine, { kubeconfig }, folder, true, missing), target: "--local" };
@@ -234,9 +234,9 @@ export async function prepareLocalTarget(
 export async function prepareKubeconfigTarget(
   stack: string,
   access: KubeconfigSource,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): Promise<EngineOptions> {
-  const engine = await ensurePulumiEngine({ progress: logLine, fetch: true });
+  const engine = await ensurePulumiEngine({ progress: say, fetch: true });
   return {
     ...prepareEngineOptions(stack, engine, access, resolveStateFolder(access, false), false),
     target: formatClusterFlags(access),

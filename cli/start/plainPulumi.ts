@@ -47,7 +47,7 @@ export interface LocalPulumiCall {
  */
 export async function prepareLocalPulumiCall(
   { pulumi, project, cwd, args }: PulumiCall,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
   prepareTarget = prepareLocalTarget,
 ): Promise<LocalPulumiCall | undefined> {
   const line = parsePulumiCommandLine(args);
@@ -66,19 +66,19 @@ export async function prepareLocalPulumiCall(
 
   const named = line.stack ?? process.env["PULUMI_OPTION_STACK"];
   if (named === undefined && isStackCommand("ls", "list", "select")) {
-    logLine("Using the stacks of the local cluster.");
+    say("Using the stacks of the local cluster.");
     return { env, args };
   }
   const stack = findLocalStack(folder, project, named ?? readSelectedStack(pulumi, project, env));
   if (stack === undefined) return undefined;
   assertStackFileIsKept(line, stack);
-  logLine(`Using stack ${stack} of the local cluster.`);
+  say(`Using stack ${stack} of the local cluster.`);
   // Without this flag, `stack rm` also deletes the stack file, which other backends may use.
   if (isStackCommand("rm", "remove")) return { env, args: addPulumiFlags(args, ["--preserve-config"]) };
   if (!isOperation) return { env, args };
 
   assertTargetsLocalCluster(stack, project, kubeconfig);
-  const { configFile = "", env: targetEnv } = await prepareTarget(stack, logLine);
+  const { configFile = "", env: targetEnv } = await prepareTarget(stack, say);
   return { env: { ...env, ...targetEnv }, args: addPulumiFlags(args, ["--stack", stack, "--config-file", configFile]) };
 }
 

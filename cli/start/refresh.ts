@@ -16,14 +16,14 @@ const DELETED_OBJECT = /\b(?!namespaces )[a-z]+s(?:\.[\w.-]+)? "[^"]+" not found
  */
 export async function retryWithRefresh<T>(
   up: (refresh: boolean) => Promise<T>,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): Promise<T> {
   try {
     return await up(false);
   } catch (error) {
     // The error can come from either the preview or the deployment.
     if (!(error instanceof DeployError && DELETED_OBJECT.test(error.message))) throw error;
-    logLine("An object in the state no longer exists in the cluster. Deploying again with a refresh.");
+    say("An object in the state no longer exists in the cluster. Deploying again with a refresh.");
     return up(true);
   }
 }

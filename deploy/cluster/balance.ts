@@ -18,7 +18,7 @@ export interface BalanceJobLocation {
   readonly access: KubeconfigSource;
   readonly settings: Pick<Settings, "namespace">;
   /** Receives each log line once, as it is written. */
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
 }
 
 const FULL_LOG_LINES = 1_000_000;
@@ -75,7 +75,7 @@ export async function followBalanceJob(target: BalanceJobLocation): Promise<Bala
     ({ job }) => !job.metadata?.ownerReferences && job.status?.ready === 1,
   );
   if (!active) return undefined;
-  target.logLine(`Job ${active.name} is already rebalancing. Following its log:`);
+  target.say(`Job ${active.name} is already rebalancing. Following its log:`);
   const run = {
     namespace: target.settings.namespace.name,
     job: active.name,
@@ -99,11 +99,11 @@ export async function stopBalanceJobs(target: BalanceJobLocation): Promise<strin
 }
 
 async function streamBalanceJob(
-  { logLine }: BalanceJobLocation,
-  run: (watch: { onLog: (log: string) => void; logLine: typeof logLine; tailLines: number }) => Promise<PodRunResult>,
+  { say }: BalanceJobLocation,
+  run: (watch: { onLog: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
 ): Promise<BalanceReport> {
-  const printNewLines = createLineForwarder(logLine);
-  const result = await run({ onLog: printNewLines, logLine, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
+  const printNewLines = createLineForwarder(say);
+  const result = await run({ onLog: printNewLines, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
     const { cause } = error as Error;
     if (cause instanceof ApiException && cause.code === 404) return undefined;
     throw error;

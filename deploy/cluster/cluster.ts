@@ -39,7 +39,7 @@ export interface JobWatchOptions {
   /** The number of log lines to return. */
   readonly tailLines?: number | undefined;
   /** Receives a message when the API server does not respond during the wait. */
-  readonly logLine?: ((text: string) => void) | undefined;
+  readonly say?: ((text: string) => void) | undefined;
   /** Is called repeatedly with the pod's log so far. */
   readonly onLog?: ((log: string) => void) | undefined;
   /** Receives the scheduler's reason while it finds no Kubernetes node for the pod, whenever that reason changes. */
@@ -207,7 +207,7 @@ const isJobFinished = ({ status }: V1Job): boolean =>
  * @param seconds - the pod's deadline
  * @param tailLines - the number of log lines to return
  * @param remove - deletes the Job after its log is read. By default the Job is kept for an hour.
- * @param logLine - receives a message when the API server does not respond during the wait
+ * @param say - receives a message when the API server does not respond during the wait
  */
 export async function runOneOffJob(
   access: KubeconfigSource,
@@ -252,8 +252,8 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
   const { namespace, job, seconds, tailLines = 50 } = run;
   const retryMs = (seconds + SCHEDULING_GRACE_SECONDS + 10) * 1000;
   const until = Date.now() + retryMs;
-  const logLine = (problem: string): void => run.logLine?.(`${problem}; Job ${job} keeps running in the meantime`);
-  const { core, batch } = createKubernetesClient(access, { retryMs, logLine });
+  const say = (problem: string): void => run.say?.(`${problem}; Job ${job} keeps running in the meantime`);
+  const { core, batch } = createKubernetesClient(access, { retryMs, say });
   // Logs use a client without the long retries, because an unreadable log is not worth waiting for.
   const logs = createKubernetesClient(access).core;
   // Kubernetes deletes a pending pod at the Job's deadline, and the scheduler's reason goes with it.

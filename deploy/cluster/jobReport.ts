@@ -48,13 +48,13 @@ export function splitJobLog(log: string): JobLog {
  * @param isShown by default every line is forwarded
  */
 export function createLineForwarder(
-  logLine: (line: string) => void,
+  say: (line: string) => void,
   isShown: (line: string) => boolean = () => true,
 ): (log: string) => void {
   let forwarded = 0;
   return (log) => {
     const { lines } = splitJobLog(log);
-    for (const line of lines.slice(forwarded).filter(isShown)) logLine(line);
+    for (const line of lines.slice(forwarded).filter(isShown)) say(line);
     forwarded = Math.max(forwarded, lines.length);
   };
 }

@@ -76,7 +76,7 @@ export function volumeReplacementRbacRules(input: VolumeReplacementInput): V1Pol
 export function createVolumeReplacementClient(
   access: KubeconfigSource,
   settings: Settings,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): VolumeReplacementClient {
   const { core, apps, rbac, kubeconfig } = createKubernetesClient(access, { retryMs: API_RETRY_MS });
   const { name: namespace, imagePullSecrets } = settings.namespace;
@@ -129,8 +129,8 @@ export function createVolumeReplacementClient(
     async run(input) {
       const { running, ...job } = await prepareJob(input);
       // A failure is reported by the error that is thrown below.
-      const onLog = createLineForwarder(logLine, (line) => !line.startsWith("failed: "));
-      const watch = { ...job, logLine, onLog, tailLines: FULL_LOG_LINES };
+      const onLog = createLineForwarder(say, (line) => !line.startsWith("failed: "));
+      const watch = { ...job, say, onLog, tailLines: FULL_LOG_LINES };
       if (running === undefined) {
         // Removes permissions left by a command that exited before its Job. This is safe because no Job is replacing
         // volumes at this point.

@@ -17,16 +17,16 @@ export interface CommandPause {
  * @param flags the flags that select the same cluster, such as `--local`
  */
 export function createCommandPause(target: PauseTarget, command: string, flags = ""): CommandPause {
-  const { stack, logLine } = target;
+  const { stack, say } = target;
   const resumeCommand = commandLine(`resume ${stack} ${flags}`.trimEnd());
   const end = async (): Promise<void> => {
     if (await deletePause(locatePause(target), command)) {
-      logLine(`Stack ${stack} is resumed.`);
-      await requestReconciliation(target, logLine);
+      say(`Stack ${stack} is resumed.`);
+      await requestReconciliation(target, say);
       return;
     }
     const other = await readPause(locatePause(target));
-    if (other) logLine(`Stack ${stack} stays paused (${other.reason}). To end that pause, run \`${resumeCommand}\`.`);
+    if (other) say(`Stack ${stack} stays paused (${other.reason}). To end that pause, run \`${resumeCommand}\`.`);
   };
   return {
     end,
@@ -34,11 +34,9 @@ export function createCommandPause(target: PauseTarget, command: string, flags =
     async during(work) {
       await pausePlatform(target, { reason: `${command} has not finished`, command });
       // A signal ends the process without a further message.
-      logLine(
-        `Stack ${stack} is paused. If this command is interrupted, the stack stays paused until you run it again.`,
-      );
+      say(`Stack ${stack} is paused. If this command is interrupted, the stack stays paused until you run it again.`);
       await work().catch((error: unknown) => {
-        logLine(`! Stack ${stack} stays paused. Run the same command again, or give up with \`${resumeCommand}\`.`);
+        say(`! Stack ${stack} stays paused. Run the same command again, or give up with \`${resumeCommand}\`.`);
         throw error;
       });
       await end();

@@ -18,7 +18,7 @@ interface OperatorStack {
  */
 export async function requestReconciliation(
   { stack, access, namespace: home }: { stack: string; access: KubeconfigSource; namespace: string },
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): Promise<boolean> {
   // Without the operator, the API server's 404 looks like that of a proxy and would be retried.
   const { custom } = createKubernetesClient(access, { retryMs: 0 });
@@ -35,7 +35,7 @@ export async function requestReconciliation(
     await custom.patchNamespacedCustomObject({ ...place, body: [operation] });
     return true;
   } catch (error) {
-    logLine(
+    say(
       `warning: The Pulumi operator was not asked to deploy again: ${describeApiError(error)}. If a commit is waiting, run:\n` +
         `  kubectl -n ${namespace} annotate --overwrite stacks.pulumi.com ${name} ${RECONCILE_ANNOTATION}=$(date +%s)`,
     );

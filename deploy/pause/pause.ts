@@ -12,7 +12,7 @@ export interface PauseTarget {
   readonly access: KubeconfigSource;
   readonly namespace: string;
   /** Receives messages about waits and warnings. */
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
 }
 
 export interface ResumeOptions extends EngineOptions {
@@ -51,14 +51,14 @@ export async function pausePlatform(target: PauseTarget, request: PauseRequest):
   const location = locatePause(target);
   const current = await writePause(location, request);
   // This also applies to an existing pause, because the command that began it may have been interrupted while it waited.
-  await waitForRunningRepair(location, target.logLine);
+  await waitForRunningRepair(location, target.say);
   return current;
 }
 
 /** Asks the operator even if there was no pause, because an earlier run may have been interrupted between the two steps. */
 export async function resumePlatform(target: PauseTarget): Promise<ResumeResult> {
   const ended = (await deletePause(locatePause(target))) ?? null;
-  return { ended, reconciliationRequested: await requestReconciliation(target, target.logLine) };
+  return { ended, reconciliationRequested: await requestReconciliation(target, target.say) };
 }
 
 export function locatePause({ access, namespace }: PauseTarget): WritablePauseLocation {
@@ -68,5 +68,5 @@ export function locatePause({ access, namespace }: PauseTarget): WritablePauseLo
 
 function resolveTarget(stack: string, options: ResumeOptions): PauseTarget {
   const { access, settings } = resolveStackAccess(stack, options);
-  return { stack, access, namespace: settings.namespace.name, logLine: options.onProgress ?? (() => undefined) };
+  return { stack, access, namespace: settings.namespace.name, say: options.onProgress ?? (() => undefined) };
 }

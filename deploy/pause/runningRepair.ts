@@ -29,7 +29,7 @@ function mayBeWriting({ spec, status }: V1Pod): boolean {
 
 export async function waitForRunningRepair(
   { core, namespace }: PauseLocation,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
   longestWaitMs: number = LONGEST_WAIT_MS,
 ): Promise<void> {
   const deadline = Date.now() + longestWaitMs;
@@ -43,11 +43,11 @@ export async function waitForRunningRepair(
   if (earlier === undefined) {
     // The repair itself gives up a request after this time.
     const waitMs = Math.min(longestWaitMs, API_REQUEST_TIMEOUT_MS);
-    logLine(`Waiting ${waitMs / 1000} s in case the repair is running, because this account may not list pods.`);
+    say(`Waiting ${waitMs / 1000} s in case the repair is running, because this account may not list pods.`);
     return sleep(waitMs);
   }
   if (earlier.length === 0) return;
-  logLine(`Waiting up to a minute for the repair that is running in pod ${earlier.join(", ")}.`);
+  say(`Waiting up to a minute for the repair that is running in pod ${earlier.join(", ")}.`);
   do await sleep(POLL_MS);
   while (Date.now() < deadline && (await listWriters()).some((name) => earlier.includes(name)));
 }

@@ -31,7 +31,7 @@ import { withOverriddenSettings } from "../settingsOverrides.ts";
 import { findTemplateEditBlockers } from "./templateEdits.ts";
 
 export interface UserPrompts {
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   /** Throws unless the user answers yes. */
   readonly confirm: (question: string) => Promise<void>;
 }
@@ -138,7 +138,7 @@ async function endLeftOverPause({ pause, confirm }: VolumeReplacementContext): P
  * @returns the claims that were due for replacement, or none if it followed an earlier command's Job
  */
 export async function replaceBrokerVolumes(change: VolumeReplacementContext): Promise<readonly string[]> {
-  const { applied, settings, cluster, logLine } = change;
+  const { applied, settings, cluster, say } = change;
   const refuse = (reasons: readonly string[]) => {
     if (reasons.length > 0) throw new VolumeChangeRejectedError(reasons);
   };
@@ -154,7 +154,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   };
   const replacing = { ...wanted, action: "replace" } as const;
   if (await cluster.isRunning(replacing)) {
-    logLine("A Job is already replacing the volumes. Following its log:");
+    say("A Job is already replacing the volumes. Following its log:");
     expectOutcome(await cluster.run(replacing), "done");
     await endLeftOverPause(change);
     return [];
@@ -200,11 +200,9 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   // A new release or an interrupted deployment restarts pods although no setting changes.
   const restarts = deploys && platformPlans.some(restartsPods);
   if (isOutdated)
-    logLine(
-      `StatefulSet ${wanted.set} is recreated with new claim templates.${restarts ? "" : " Its pods keep running."}`,
-    );
-  if (restarts) logLine(["The deployment also restarts pods:", ...previewed.restartPlan].join("\n  "));
-  if (plan.claims.length > 0) logLine(formatVolumePlan(plan, wanted));
+    say(`StatefulSet ${wanted.set} is recreated with new claim templates.${restarts ? "" : " Its pods keep running."}`);
+  if (restarts) say(["The deployment also restarts pods:", ...previewed.restartPlan].join("\n  "));
+  if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");
   // The deployment would notice a change too, but only after the StatefulSet has been deleted.
   const current = await change.preview();
@@ -215,13 +213,11 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
     if (isOutdated) await cluster.orphanPods();
     if (deploys)
       await change.up(previewed).catch((error: unknown) => {
-        logLine(
-          `! No claim was deleted, but StatefulSet ${wanted.set} may be missing. Run the same command again soon.`,
-        );
+        say(`! No claim was deleted, but StatefulSet ${wanted.set} may be missing. Run the same command again soon.`);
         throw error;
       });
     if (plan.claims.length > 0) {
-      logLine("If you press Ctrl-C, the Job keeps running. To follow it again, run the same command.");
+      say("If you press Ctrl-C, the Job keeps running. To follow it again, run the same command.");
       expectOutcome(await cluster.run(replacing), "done");
     }
   });
@@ -252,7 +248,7 @@ export async function replaceStackVolumes(
     ...settings.allowUnsafe,
     ...OVERRIDDEN_RULES.map((rule) => ({ rule, reason: "next volumes", until })),
   ];
-  const target = { stack, access, namespace: applied.namespace.name, logLine: dialogue.logLine };
+  const target = { stack, access, namespace: applied.namespace.name, say: dialogue.say };
   // The brokers must not be left without a StatefulSet until the next maintenance window.
   const options = { ...engine, whilePaused: true, now: true };
   return withOverriddenSettings(stack, requireStackFile(stack, engine.configFile), { allowUnsafe }, (configFile) =>
@@ -260,7 +256,7 @@ export async function replaceStackVolumes(
       ...dialogue,
       applied,
       settings,
-      cluster: createVolumeReplacementClient(access, { ...applied, kubernetes: settings.kubernetes }, dialogue.logLine),
+      cluster: createVolumeReplacementClient(access, { ...applied, kubernetes: settings.kubernetes }, dialogue.say),
       pause: createCommandPause(target, "migrate volumes", engine.target),
       preview: () => operations.preview(stack, { ...options, configFile }),
       up: (plan) => up({ ...options, configFile, plan, refresh: true }),

@@ -28,7 +28,7 @@ export interface BrokerThrottleRate {
 
 /** The state that all throttle operations of one run share. */
 export interface ThrottleContext {
-  readonly logLine?: Log;
+  readonly say?: Log;
   readonly replicas?: ThrottledReplicaLists;
 }
 
@@ -102,9 +102,9 @@ export async function throttleMoves(
   state: ClusterState,
   moves: readonly PartitionMove[],
   rate: number,
-  { logLine, replicas = new ThrottledReplicaLists(logLine) }: ThrottleContext = {},
+  { say, replicas = new ThrottledReplicaLists(say) }: ThrottleContext = {},
 ): Promise<void> {
-  await setRates(cluster, state.brokers, rate, true, logLine);
+  await setRates(cluster, state.brokers, rate, true, say);
   await replicas.add(cluster, state, moves);
 }
 

@@ -23,7 +23,7 @@ const PROGRESS_INTERVAL_MS = 5_000;
 export interface RetryOptions {
   /** The time after which the last error is thrown, in milliseconds since the epoch. */
   readonly deadline: number;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
 }
 
 /**
@@ -53,9 +53,7 @@ export async function retryUntilDeadline<T>(
       }
       if (Date.now() - lastReportTime > PROGRESS_INTERVAL_MS) {
         lastReportTime = Date.now();
-        retry.logLine(
-          `waiting for ${goal} (${Math.round((lastReportTime - start) / 1000)} s): ${describeError(error)}`,
-        );
+        retry.say(`waiting for ${goal} (${Math.round((lastReportTime - start) / 1000)} s): ${describeError(error)}`);
       }
       await sleep(delay);
     }

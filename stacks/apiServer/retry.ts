@@ -21,7 +21,7 @@ export interface ApiRetryOptions {
   /** How long a request is retried that the API server answers with status 429. Defaults to `retryMs`. */
   readonly busyRetryMs?: number;
   /** Called once with the reason if a request keeps failing. */
-  readonly logLine?: ((problem: string) => void) | undefined;
+  readonly say?: ((problem: string) => void) | undefined;
 }
 
 /**
@@ -31,7 +31,7 @@ export interface ApiRetryOptions {
  */
 export async function retryApiRequest<T>(
   request: () => Promise<T>,
-  { retryMs = 10_000, busyRetryMs = retryMs, logLine }: ApiRetryOptions = {},
+  { retryMs = 10_000, busyRetryMs = retryMs, say }: ApiRetryOptions = {},
 ): Promise<T> {
   const start = Date.now();
   let availableAt = start;
@@ -46,7 +46,7 @@ export async function retryApiRequest<T>(
       const isBusy = error instanceof ApiException && error.code === 429;
       const deadline = isBusy ? start + busyRetryMs : availableAt + retryMs;
       if (!(isBusy || isApiUnavailable(error)) || Date.now() + pause > deadline) throw error;
-      if (attempt === 1) logLine?.(describeApiError(error));
+      if (attempt === 1) say?.(describeApiError(error));
       // Requests that were rejected together would otherwise return together, and be rejected again.
       await sleep(isBusy ? pause * (1 + Math.random() / 2) : pause);
       if (isBusy) availableAt = Date.now();

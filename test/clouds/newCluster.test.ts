@@ -49,7 +49,7 @@ describe("an unattended stack outside its maintenance window, whose stack file n
   let options: deploy.EngineOptions;
 
   const recover = () =>
-    recoverPlatform(stack.name, options, { yes: true, env: KEYS, backup: BACKUP, logLine: () => undefined });
+    recoverPlatform(stack.name, options, { yes: true, env: KEYS, backup: BACKUP, say: () => undefined });
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "new-cluster-"));

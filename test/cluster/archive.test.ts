@@ -138,7 +138,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
 
     const { AWS_ACCESS_KEY_ID: accessKeyId = "", AWS_SECRET_ACCESS_KEY: secretAccessKey = "" } = s3.secret;
     const { bucket: name, endpoint } = s3;
-    const retry = () => ({ deadline: Date.now() + 10_000, logLine: console.log });
+    const retry = () => ({ deadline: Date.now() + 10_000, say: console.log });
     const bucket = openS3Bucket(
       { bucket: name, region: "us-east-1", endpoint },
       { accessKeyId, secretAccessKey },

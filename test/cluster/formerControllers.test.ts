@@ -44,7 +44,7 @@ describe("a controller that has left the quorum", function () {
     const former = finalisedFeatureLevels("4.2-IV1")[METADATA_VERSION_FEATURE] ?? 0;
     await clusterView.askLeader(registerControllerRequest(FORMER, new Map([[METADATA_VERSION_FEATURE, [7, former]]])));
     const raise = async (timeout: number) => {
-      const retry = { deadline: Date.now() + timeout, logLine: () => undefined };
+      const retry = { deadline: Date.now() + timeout, say: () => undefined };
       return applyFeatureUpgrades(cluster, await findFeatureUpgrades(cluster, "4.3-IV0"), retry);
     };
     const [refusal] = (await raise(0)).failures;

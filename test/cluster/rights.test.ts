@@ -157,7 +157,7 @@ describe("ACLs and quotas on a real broker", function () {
     let said = "";
     const streams = { out: { write: () => "" }, err: { write: (text: string) => (said += text) } };
     await as(PLATFORM_USERS.verify, async (cluster) => {
-      const context = { cluster, options, spec, topics, retry: { deadline: Date.now() + 30_000, logLine: () => "" } };
+      const context = { cluster, options, spec, topics, retry: { deadline: Date.now() + 30_000, say: () => "" } };
       const records = { topic: VERIFY_TOPIC, records: 10 };
       assert.equal(await runVerifyChecks(context, records, createReporter(true, streams)), 0, said);
       assert.deepEqual(
@@ -182,7 +182,7 @@ describe("ACLs and quotas on a real broker", function () {
     assert.ok(health);
     const run = (checks: readonly VerifyCheck[]) =>
       as(PLATFORM_USERS.verify, (cluster) => {
-        const retry = { deadline: Date.now() + 30_000, logLine: () => "" };
+        const retry = { deadline: Date.now() + 30_000, say: () => "" };
         const records = { topic: VERIFY_TOPIC, records: 10 };
         return runAgentCommand((out) =>
           runVerifyChecks({ cluster, options, spec, topics: undefined, retry }, records, out, checks),

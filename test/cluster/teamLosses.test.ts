@@ -43,13 +43,7 @@ describe("the records of topics that teams request, on a real broker", function 
     const request = async (entry: string, otherTopics = "") => {
       await sleep(PROPAGATION_MS);
       world.ask(team, "all", `topics:\n  ${topic}: { ${entry} }\n  ${otherTopics}`);
-      const options = {
-        key: () => "key",
-        objects: world.api,
-        clusterId: undefined,
-        interval: 0,
-        logLine: () => undefined,
-      };
+      const options = { key: () => "key", objects: world.api, clusterId: undefined, interval: 0, say: () => undefined };
       const server = new TeamRequestServer({ ...options, platform: () => platform });
       await server.round(kafka.cluster, { brokers: [], security: { protocol: "SASL_PLAINTEXT" } });
       return (world.data("configmaps", "kafka-answer", team)["all"] ?? "").replace(/^text \w+: /, "");

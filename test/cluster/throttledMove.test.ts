@@ -43,7 +43,7 @@ describe("a throttled move under load", function () {
     try {
       await reassignAndWait(cluster, moves, {
         throttle: THROTTLE,
-        retry: { deadline: start + 180_000, logLine: () => undefined },
+        retry: { deadline: start + 180_000, say: () => undefined },
       });
     } finally {
       await cluster.close();

@@ -87,7 +87,7 @@ describe("rebalancing two unevenly loaded brokers while a client writes", functi
     target = {
       access: { kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig },
       settings,
-      logLine: (line) => lines.push(line),
+      say: (line) => lines.push(line),
     };
     writeFileSync(file, `config:\n  kafka-platform:namespace: { name: ${platform.stack.namespace} }\n`);
     const assignments = Array.from({ length: PARTITIONS }, (_, partition) => ({ partition, brokers: [0] }));

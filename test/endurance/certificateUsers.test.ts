@@ -256,7 +256,7 @@ describe("users with client certificates on pods", function () {
       only: new Set(["rights", "limits"] as const),
       yes: true,
       registry: undefined,
-      retry: { deadline: Date.now() + 30_000, logLine: () => undefined },
+      retry: { deadline: Date.now() + 30_000, say: () => undefined },
     };
     assert.equal(await restoreMetadata(admin, backup, options, createReporter(false)), 0);
     await assertWrites(...writers.locked);

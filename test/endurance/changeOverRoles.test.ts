@@ -32,7 +32,7 @@ import { type MirrorWorker, startMirrorWorker } from "../support/processes/mirro
 import { type PlainKafka, startPlainKafka } from "../support/processes/plainKafka.ts";
 
 const [TOPIC, PARTITIONS] = ["orders", 2];
-const retry = () => ({ deadline: Date.now() + 20_000, logLine: () => undefined });
+const retry = () => ({ deadline: Date.now() + 20_000, say: () => undefined });
 
 describe("clients that change over between two clusters", function () {
   this.timeout(240_000);

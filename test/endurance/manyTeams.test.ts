@@ -115,7 +115,7 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       clusterId: undefined,
       interval: 15_000,
       objects: createTeamObjectsClient(await createApiClient(kubeconfig), NAMESPACE),
-      logLine: () => undefined,
+      say: () => undefined,
     };
     const endpoint = broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password);
     serving = serveTeamRequests(

@@ -37,7 +37,7 @@ interface StepInput extends UpInput {
 export function createVolumePrompts(input: StepInput, context: string): UserPrompts {
   const lines: string[] = [];
   return {
-    logLine: (text) => {
+    say: (text) => {
       lines.push(...text.split("\n"));
       printStderr(text);
     },

@@ -8,7 +8,7 @@ import type { RestartDialogue, RestartOutcome } from "./dialogue.ts";
 export async function restartConnector(
   target: StackTarget,
   request: { readonly connector: string; readonly onlyFailed: boolean },
-  { logLine, confirm }: RestartDialogue,
+  { say, confirm }: RestartDialogue,
 ): Promise<RestartOutcome> {
   const { connector } = request;
   const toOutcome = (found: FoundConnectorReport): RestartOutcome => ({
@@ -20,7 +20,7 @@ export async function restartConnector(
     action: "plan",
     workers: listWorkerGroups(target.settings, connector),
   });
-  logLine(plan.outcome === "unchanged" ? unchanged : formatConnectorPlan(plan));
+  say(plan.outcome === "unchanged" ? unchanged : formatConnectorPlan(plan));
   const question = `Restart connector ${connector} of ${plan.workers.name} in context ${target.context}?`;
   if (plan.outcome === "unchanged" || !(await confirm(question))) return toOutcome(plan);
 
@@ -30,7 +30,7 @@ export async function restartConnector(
     const failure = `Connector ${connector} was restarted, but is not running: ${result.problem ?? ""}\nSee docs/runbooks/alerts.md#a-connector-has-failed.`;
     return { ...toOutcome(result), failure };
   }
-  logLine(result.outcome === "unchanged" ? unchanged : `Restarted connector ${connector}.`);
+  say(result.outcome === "unchanged" ? unchanged : `Restarted connector ${connector}.`);
   return toOutcome(result);
 }
 

@@ -2,7 +2,7 @@
 
 export interface RestartDialogue {
   /** Prints a line of the plan or of the progress. */
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   /** Returns false in a dry run, and if the user does not confirm. */
   readonly confirm: (question: string) => Promise<boolean>;
 }

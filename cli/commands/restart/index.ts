@@ -22,7 +22,7 @@ interface RestartInput extends PodRestartInput, OutputFlags {
 
 export async function runRestart(input: RestartInput): Promise<void> {
   const dialogue: RestartDialogue = {
-    logLine: input.json ? printStderr : printStdout,
+    say: input.json ? printStderr : printStdout,
     confirm: (question) =>
       requireConfirmation(question, input).then(
         () => true,

@@ -32,7 +32,7 @@ export type PodRestartInput = StackInput & PodSelection & ConfirmationFlags;
 export async function restartPods(
   input: PodRestartInput,
   { engine, context }: Pick<EngineTarget, "engine" | "context">,
-  { logLine, confirm }: RestartDialogue,
+  { say, confirm }: RestartDialogue,
 ): Promise<RestartOutcome> {
   const { stack } = input;
   const { access, settings } = pinContext(resolveStackAccess(stack, engine));
@@ -67,15 +67,15 @@ export async function restartPods(
     const activity = `Job ${running.job} is already restarting ${summarizeList(names)}.`;
     if (input.dryRun || plan.pods.some(({ name }) => !names.includes(name)))
       throw new RestartRefusedError(`${activity} Wait until it has finished, or stop it with: ${stopCommand}`);
-    logLine(`${activity} Following its log:`);
-    return watch(() => followRestartJob(nodes, running, logLine));
+    say(`${activity} Following its log:`);
+    return watch(() => followRestartJob(nodes, running, say));
   }
   const untouched = { ...plan, restarted: [], pending: plan.pods.map(({ name }) => name), problems: [] };
   if (plan.pods.length === 0) {
-    logLine("No pod is outdated, so nothing was changed.");
+    say("No pod is outdated, so nothing was changed.");
     return { report: { outcome: "unchanged", ...untouched } };
   }
-  logLine(formatRestartPlan(plan, restartBatchSize(nodes.settings)));
+  say(formatRestartPlan(plan, restartBatchSize(nodes.settings)));
   if (!(await confirm(`Restart ${pluralize(plan.pods.length, "pod")} of stack "${stack}" in context ${context}?`)))
     return { report: { outcome: "planned", ...untouched } };
   if (!input.yes) {
@@ -83,5 +83,5 @@ export async function restartPods(
     const currentPlan = planRestart(current, await readNodePods(current), input, liveTopics);
     assertRestartIsConfirmed({ nodes, plan }, { nodes: current, plan: currentPlan });
   }
-  return watch(() => runRestartJob(nodes, plan.pods, logLine));
+  return watch(() => runRestartJob(nodes, plan.pods, say));
 }

@@ -49,7 +49,7 @@ export async function restartForNewCertificates(
   };
 
   for (;;) {
-    const observed = await retryUntilDeadline("the API server", { deadline, logLine: out.progress }, () =>
+    const observed = await retryUntilDeadline("the API server", { deadline, say: out.progress }, () =>
       nodes.look(sets),
     );
     const found = findStaleCertificates(observed, options, new Set([...restarted.values()].map(({ uid }) => uid)));

@@ -77,7 +77,7 @@ export const metadataBackupCommand = defineCliCommand<
     if (discovery === undefined) return runBackup();
     const inspect = async () =>
       listBackupIds(
-        await openWithDeadline(flags, { deadline: Date.now() + BUCKET_CHECK_TIMEOUT_MS, logLine: out.progress }, env),
+        await openWithDeadline(flags, { deadline: Date.now() + BUCKET_CHECK_TIMEOUT_MS, say: out.progress }, env),
       );
     const makesBucket = flags.endpoint === undefined;
     return backUpBeforeChange(

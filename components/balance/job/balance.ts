@@ -108,7 +108,7 @@ export async function rebalanceCluster(
   out: Reporter,
 ): Promise<AgentExitCode> {
   const { action, replicas, throttle, within } = input;
-  const retry: RetryOptions = { deadline, logLine: out.progress };
+  const retry: RetryOptions = { deadline, say: out.progress };
   // Use a short deadline for reads, so that the user does not wait hours to learn that the cluster does not answer.
   const shortRetry = { ...retry, deadline: Math.min(deadline, Date.now() + 120_000) };
   const finish = (code: AgentExitCode, report: BalanceReport, line?: string) => {

@@ -117,7 +117,7 @@ export async function executeBalancePlan(
   };
   const finish = (outcome: BalanceExecutionResult["outcome"], reason?: string): BalanceExecutionResult => {
     if (queue.skipped.length > 0)
-      retry.logLine(`skipped, because someone else changed them in the meantime: ${summarizeList(queue.skipped)}`);
+      retry.say(`skipped, because someone else changed them in the meantime: ${summarizeList(queue.skipped)}`);
     return { outcome, ...(reason === undefined ? {} : { reason }), partitions: queue.moved, bytes: queue.copied };
   };
   let [healthyAt, busyAt] = [Date.now(), Date.now()];
@@ -151,7 +151,7 @@ export async function executeBalancePlan(
       findBalanceHealthProblem(state, options.brokers.length) ??
       (isWindingDown ? undefined : await catchTransientError(startNextMoves(guarded, state, queue, options, run)));
     if (firstCopies.length === 0) firstCopies = queue.running.filter((move) => addedReplicaIds(move).length > 0);
-    if (problem !== undefined && problem !== lastProblem) retry.logLine(problem);
+    if (problem !== undefined && problem !== lastProblem) retry.say(problem);
     lastProblem = problem;
     if (problem === undefined) healthyAt = now;
     else if (now - healthyAt > tolerance) {
@@ -175,8 +175,7 @@ export async function executeBalancePlan(
     if (error instanceof LeaseLostError) {
       // The new holder would otherwise wait for these copies. The throttles stay, because it may already rely on them.
       const failure = await catchTransientError(cancelOwnCopies());
-      if (failure !== undefined)
-        retry.logLine(`could not cancel the running copies, so Kafka finishes them: ${failure}`);
+      if (failure !== undefined) retry.say(`could not cancel the running copies, so Kafka finishes them: ${failure}`);
       return pause(error.message, { pausedBy: "lease" });
     }
     if (error instanceof PausedError) return finish("paused", error.message);
@@ -227,7 +226,7 @@ async function startNextMoves(
   await startReassignments(cluster, state, steps, options.throttle, run);
   queue.begun(steps, Date.now());
   for (const { topic, partition, from, replicas, bytes } of steps.filter((step) => addedReplicaIds(step).length > 0))
-    options.retry.logLine(
+    options.retry.say(
       `~ ${formatTopicPartition(topic, partition)}  [${from.join(", ")}] → [${replicas.join(", ")}]  ${formatBytes(bytes)}`,
     );
 }

@@ -67,7 +67,7 @@ export async function benchmarkCluster(
   out: Reporter,
 ): Promise<AgentExitCode> {
   const reports: BenchmarkReport[] = [];
-  const retry = { deadline: request.deadline, logLine: out.progress };
+  const retry = { deadline: request.deadline, say: out.progress };
   for (const compression of request.compression) {
     const testTopic = await createBenchmarkTopic(cluster, options, request.like, retry);
     const { partitions, replicationFactor, brokers } = testTopic;

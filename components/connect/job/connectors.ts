@@ -33,7 +33,7 @@ export async function reconcileConnectors(
   deadline: number,
   out: Reporter,
 ): Promise<AgentExitCode> {
-  const retry: RetryOptions = { deadline, logLine: out.progress };
+  const retry: RetryOptions = { deadline, say: out.progress };
   const found = await retryUntilDeadline("the workers", retry, () => api.connectors());
   const { changes, left, others } = planConnectors(declared, found);
 

@@ -55,7 +55,7 @@ export const requestedConnectorRestartCommand = defineJsonCommand<ConnectorResta
   description: "Restart one connector and its tasks once, and wait until they are running",
   async run(input, { deadline, out }) {
     const { runConnectorRestart } = await import("./requestedRestart.ts");
-    const report = await runConnectorRestart(input, { deadline, logLine: out.progress });
+    const report = await runConnectorRestart(input, { deadline, say: out.progress });
     out.document(report);
     if (report.outcome === "unhealthy") return AGENT_EXIT_CODES.failed;
     return report.outcome === "refused" || report.outcome === "unknown"
@@ -69,7 +69,7 @@ export const connectorOffsetsCommand = defineJsonCommand<ConnectorOffsetsInput>(
   description: "Read the offsets of one connector, or change them while it is stopped",
   async run(input, { deadline, out }) {
     const { runConnectorOffsets } = await import("./offsets.ts");
-    const report = await runConnectorOffsets(input, { deadline, logLine: out.progress });
+    const report = await runConnectorOffsets(input, { deadline, say: out.progress });
     out.document(report);
     return report.outcome === "refused" || report.outcome === "unknown"
       ? AGENT_EXIT_CODES.refused

@@ -63,7 +63,7 @@ export async function withFailoverContext<T>(
   const read = (path: string): string => readFileSync(path, "utf8");
   const [source, target] = [parseFlowConnection(flow, "source", read), parseFlowConnection(flow, "target", read)];
   const remoteCluster = createKafkaClusterClient(flow.from === here ? target : source);
-  const retry = () => ({ deadline: Date.now() + timeout, logLine: out.progress });
+  const retry = () => ({ deadline: Date.now() + timeout, say: out.progress });
   const copiers = { from: source.principal, to: target.principal };
   const [from, to] = flow.from === here ? [localCluster, remoteCluster] : [remoteCluster, localCluster];
   const workers = { api: new ConnectRestClient(url), retry };

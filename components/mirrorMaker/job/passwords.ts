@@ -90,7 +90,7 @@ async function testLogin(endpoint: KafkaClusterClientOptions, username: string, 
 
 /** Returns the logins that are not locked, or undefined if MirrorMaker's user may not list them. */
 async function listOpenLogins(cluster: KafkaClusterClient): Promise<string[] | undefined> {
-  const retry = { deadline: Date.now() + LOGIN_TIME_LIMIT_MS, logLine: () => undefined };
+  const retry = { deadline: Date.now() + LOGIN_TIME_LIMIT_MS, say: () => undefined };
   try {
     const credentials = await retryUntilDeadline("the list of logins", retry, () => readScramCredentials(cluster));
     return [...credentials].flatMap(([login, state]) => (state === "open" ? [login] : []));
@@ -124,7 +124,7 @@ export async function comparePasswords(
   let equal = 0;
   const reason = await forEachConcurrently(shared, LOGIN_CONCURRENCY, async (login) => {
     if (Date.now() > deadline) throw new Error(`the time limit of ${timeLimitMs / SECOND_MS} s has passed`);
-    const retry = { deadline: Math.min(deadline, Date.now() + LOGIN_TIME_LIMIT_MS), logLine: () => undefined };
+    const retry = { deadline: Math.min(deadline, Date.now() + LOGIN_TIME_LIMIT_MS), say: () => undefined };
     if (await retryUntilDeadline(`the login of ${login}`, retry, () => isAccepted(login))) equal += 1;
     else rejected.push(login);
   }).then(() => undefined, describeError);

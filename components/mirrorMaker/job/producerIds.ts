@@ -65,7 +65,7 @@ export async function raiseProducerIds(
       id = await allocateProducerIds(target, broker, Math.min(IDS_PER_BATCH, goal - id), retry);
       if (Date.now() < reportedAt + PROGRESS_INTERVAL_MS) continue;
       reportedAt = Date.now();
-      retry().logLine(`skipping producer ids: at ${id} of ${goal}`);
+      retry().say(`skipping producer ids: at ${id} of ${goal}`);
     }
   });
 }

@@ -16,13 +16,13 @@ export const replaceVolumesCommand = defineJsonCommand<VolumeReplacementInput>({
     const { findPods } = await import("../../rollout/job/restart/target.ts");
     const api = createInClusterApiClient(env);
     const [brokers, lease] = [createBrokerVolumeClient(api, input), openLease(api, env)];
-    const guard = new ListenerSecretGuard({ api, logLine: out.progress });
+    const guard = new ListenerSecretGuard({ api, say: out.progress });
     const findRefusals = async (): Promise<ReadonlyMap<string, string>> =>
       guard.findRefusals(await findPods(api, [{ name: input.set, replicas: input.replicas }]));
     const report = await runWithLease(lease, stopped(), () =>
       connected((cluster) =>
         runVolumeReplacementJob(
-          { cluster, brokers, clusterId, deadline, lease, findRefusals, logLine: out.progress },
+          { cluster, brokers, clusterId, deadline, lease, findRefusals, say: out.progress },
           input,
         ),
       ),

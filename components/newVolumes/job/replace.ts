@@ -20,7 +20,7 @@ export interface VolumeReplacementJobContext {
   readonly clusterId: string | undefined;
   /** The deadline, in milliseconds since the epoch. */
   readonly deadline: number;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   readonly clock?: Clock;
   /** By default the run takes no part in the Lease. */
   readonly lease?: OperationsLease;
@@ -50,9 +50,9 @@ export async function runVolumeReplacementJob(
   input: VolumeReplacementInput,
 ): Promise<VolumeReplacementReport> {
   if (input.action === "check") return checkUntilDeadline(context, input);
-  const { deadline, logLine, clock } = context;
+  const { deadline, say, clock } = context;
   try {
-    const options = { deadline, logLine, clock, period: ROUND_MS, startTimeout: Number.POSITIVE_INFINITY };
+    const options = { deadline, say, clock, period: ROUND_MS, startTimeout: Number.POSITIVE_INFINITY };
     const { problems } = await runRestartLoop(volumeReplacementTarget(context, input), options);
     return problems.length > 0 ? { outcome: "refused", reasons: problems } : { outcome: "done" };
   } catch (error) {
@@ -156,7 +156,7 @@ function toNodePod(broker: BrokerWithClaims): NodePod {
 }
 
 function volumeReplacementTarget(context: VolumeReplacementJobContext, input: VolumeReplacementInput): RestartTarget {
-  const { clock = SYSTEM_CLOCK, lease, logLine } = context;
+  const { clock = SYSTEM_CLOCK, lease, say } = context;
   let brokers: readonly BrokerWithClaims[] = [];
   let rounds = 0;
   /** Since when the cluster has been free of blockers, and the last round in which it was. */
@@ -205,7 +205,7 @@ function volumeReplacementTarget(context: VolumeReplacementJobContext, input: Vo
       await lease?.confirm();
       for (const claim of broker ? claimsToReplace(broker).filter(({ isDeleted }) => !isDeleted) : []) {
         await context.brokers.deleteClaim(claim);
-        logLine(`- claim ${claim.name} (${claim.size}, class ${claim.class ?? "none"})`);
+        say(`- claim ${claim.name} (${claim.size}, class ${claim.class ?? "none"})`);
       }
       steady = { since: 0, lastCheck: Number.NEGATIVE_INFINITY };
       return evict(false);

@@ -29,7 +29,7 @@ export async function runDeploymentStep<T>(
   if (job === undefined) return connected((cluster) => body(cluster, NO_LEASE), requestTimeout);
   const api = createInClusterApiClient(env);
   const lease = createOperationsLease(api, job, { takesOver: true });
-  const retry = () => ({ deadline: Date.now() + API_WAIT_MS, logLine: out.progress });
+  const retry = () => ({ deadline: Date.now() + API_WAIT_MS, say: out.progress });
   return runWithLease(lease, stopped(), async () => {
     await endOlderJobs(api, job, retry());
     await retryUntilDeadline("the Lease", retry(), () => lease.confirm());

@@ -68,7 +68,7 @@ export async function endOlderJobs(api: ApiServerClient, self: LeaseHolder, retr
     return older.filter(isActive);
   });
   if (ended.length === 0) return;
-  for (const { metadata } of ended) retry.logLine(`Ended Job ${metadata.name}, which was still running.`);
+  for (const { metadata } of ended) retry.say(`Ended Job ${metadata.name}, which was still running.`);
   await waitForPodsToExit(api, ended, retry);
 }
 

@@ -22,7 +22,7 @@ export async function backUpAfterRegistration(
 ): Promise<void> {
   try {
     const store = await open();
-    const retry = { deadline: Date.now() + BACKUP_TIMEOUT_MS, logLine: out.progress };
+    const retry = { deadline: Date.now() + BACKUP_TIMEOUT_MS, say: out.progress };
     const options = { reason: "change", keep: Number.POSITIVE_INFINITY, registry, retry } as const;
     await connected((cluster) => backUpMetadata(cluster, store, options, { ...out, document: () => undefined }));
   } catch (error) {

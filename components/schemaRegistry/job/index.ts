@@ -38,8 +38,8 @@ export const reconcileSchemasCommand = defineJsonCommand<SchemasCommandInput>({
     const { backUpAfterRegistration } = await import("./backUpSchemas.ts");
     const registry = openRegistryContents(kind, url, key);
     const openBucketStore = () =>
-      openBackupStore(bucket, () => ({ deadline: Date.now() + BUCKET_TIMEOUT_MS, logLine: out.progress }), env);
-    await seedRegistryFromBackup(registry, openBucketStore, { deadline, logLine: out.progress }, out);
+      openBackupStore(bucket, () => ({ deadline: Date.now() + BUCKET_TIMEOUT_MS, say: out.progress }), env);
+    await seedRegistryFromBackup(registry, openBucketStore, { deadline, say: out.progress }, out);
     return reconcileSchemas(
       api,
       { ...options, registered: () => backUpAfterRegistration(registry, openBucketStore, connected, out) },

@@ -60,7 +60,7 @@ export async function reconcileSchemas(
   options: ReconcileSchemasOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
-  const retry: RetryOptions = { deadline: options.deadline, logLine: out.progress };
+  const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   const retrying: Retrying = (what, request) => retryUntilDeadline(what, retry, request);
   const declarations = toSchemaDeclarations(options.declared);
   const known = new Set(await retrying("the schema registry", () => api.subjects()));

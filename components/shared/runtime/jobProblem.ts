@@ -21,10 +21,8 @@ export async function reportJobProblem(api: () => ApiServerClient, problem: stri
   try {
     const patch = { metadata: { annotations: { [JOB_PROBLEM_ANNOTATION]: problem } } };
     const ref = { api: "apis/batch/v1", plural: "jobs", name: job };
-    await retryUntilDeadline(
-      `Job ${job}`,
-      { deadline: Date.now() + REPORT_TIMEOUT_MS, logLine: out.progress },
-      async () => responseBodyOrThrow(await api().send("PATCH", ref, patch), `Job ${job}`),
+    await retryUntilDeadline(`Job ${job}`, { deadline: Date.now() + REPORT_TIMEOUT_MS, say: out.progress }, async () =>
+      responseBodyOrThrow(await api().send("PATCH", ref, patch), `Job ${job}`),
     );
   } catch (error) {
     out.line(`could not report this problem to the deployment: ${describeError(error)}`);

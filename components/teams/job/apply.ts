@@ -45,7 +45,7 @@ export interface TeamApplyOptions {
   readonly unattended?: boolean;
   /** The contact for changes that a team cannot make itself. */
   readonly contact: string | null;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
 }
 
 export interface TeamApplyResult {
@@ -74,7 +74,7 @@ export async function applyTeamChanges(
   const items = indexItemsBySubject(teams);
   let [topics, users] = [teams.flatMap((state) => state.topics), teams.flatMap((state) => state.users)];
   let others: ReadonlySet<string> = new Set();
-  const retry = () => ({ deadline: Date.now() + TIMEOUT_MS, logLine: () => undefined });
+  const retry = () => ({ deadline: Date.now() + TIMEOUT_MS, say: () => undefined });
   const approve = async () =>
     options.approveLosses && retryUntilDeadline("the edited topics", retry(), options.approveLosses);
   try {
@@ -84,7 +84,7 @@ export async function applyTeamChanges(
       others = new Set(report.plan.unmanaged);
       for (const action of listAppliedActions(report)) {
         const team = items.get(actionSubject(action))?.team;
-        options.logLine(`${team === undefined ? "" : `${team}: `}${formatReconcileAction(action)}`);
+        options.say(`${team === undefined ? "" : `${team}: `}${formatReconcileAction(action)}`);
       }
       if (approvals?.length) approvals = await approve();
       if (["applied", "unchanged", "drift"].includes(report.outcome)) {

@@ -37,7 +37,7 @@ export interface RequestedTopicOrUser<T> {
 
 export interface MergedTeamRequest {
   readonly team: Team;
-  readonly submitted: SubmittedTeamRequests;
+  readonly heard: SubmittedTeamRequests;
   readonly topics: ReadonlyMap<string, RequestedTopicOrUser<RequestedTopic>>;
   readonly users: ReadonlyMap<string, RequestedTopicOrUser<RequestedUser>>;
   /** Whether an item that is in no request may merely be invisible, because its request could not be read. */
@@ -57,12 +57,12 @@ const isUnreadable = ({ problems }: SubmittedRequest): boolean =>
 
 export function mergeSubmittedRequests(
   team: Team,
-  submitted: SubmittedTeamRequests,
+  heard: SubmittedTeamRequests,
   memory: AppliedTeamState,
 ): MergedTeamRequest {
-  const problems = new Map(submitted.requests.map(({ id, problems: parseProblems }) => [id, [...parseProblems]]));
-  const readable = submitted.requests.filter((request) => !isUnreadable(request)).sort(byAge);
-  const unreadable = new Set(submitted.requests.filter(isUnreadable).map(({ id }) => id));
+  const problems = new Map(heard.requests.map(({ id, problems: parseProblems }) => [id, [...parseProblems]]));
+  const readable = heard.requests.filter((request) => !isUnreadable(request)).sort(byAge);
+  const unreadable = new Set(heard.requests.filter(isUnreadable).map(({ id }) => id));
 
   const present = <M extends keyof TeamRequest>(map: M): Map<string, RequestedTopicOrUser<ItemOf<M>>> => {
     const found = new Map<string, RequestedTopicOrUser<ItemOf<M>>>();
@@ -102,7 +102,7 @@ export function mergeSubmittedRequests(
     );
     return Object.fromEntries([...Object.entries(before).map(([name, { item }]) => [name, item] as const), ...valid]);
   };
-  const isHidden = (by: string) => !submitted.isWhole || unreadable.has(by);
+  const isHidden = (by: string) => !heard.isWhole || unreadable.has(by);
   const accounts = new Set([...users.values()].map(({ item }) => item.account));
   /**
    * A ServiceAccount maps to only one user, so a user that is no longer requested gives it up to the user that requests
@@ -116,7 +116,7 @@ export function mergeSubmittedRequests(
   );
   return {
     team,
-    submitted,
+    heard,
     topics,
     users,
     isHidden,

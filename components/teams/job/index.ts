@@ -24,10 +24,10 @@ export const teamRequestsCommand = defineJsonCommand<TeamRequestsInput>({
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
     const platform = () => JSON.parse(readTextFile(rules)) as RequestServerConfig;
     const objects = createTeamObjectsClient(createInClusterApiClient(env), platform().namespace);
-    const logLine = (line: string): void => {
+    const say = (line: string): void => {
       out.line(`${new Date().toISOString()} ${line}`);
     };
-    const options = { platform, clusterId, interval, logLine, objects, key: () => readTextFile(key) };
+    const options = { platform, clusterId, interval, say, objects, key: () => readTextFile(key) };
     await serveTeamRequests(options, login, stopped(), connected);
     return AGENT_EXIT_CODES.ok;
   },

@@ -76,7 +76,7 @@ export interface TeamPlan {
   /** The state of each topic once the brokers have accepted its change. */
   readonly changes: Readonly<Record<string, Pick<StoredTeamTopic, "item" | "spec">>>;
   /** The context from which the rules for the team's own CI checks are built. */
-  readonly validation: RequestValidationContext;
+  readonly around: RequestValidationContext;
   /** A digest that changes whenever something must be applied or reported. */
   readonly digest: string;
 }
@@ -96,7 +96,7 @@ export function planTeamChanges(
   const appliedRequests = new Map(
     merged.map(({ draft: { team, request }, memory }) => [team.name, withAppliedTopics(request, memory)]),
   );
-  const validation: RequestValidationContext = {
+  const around: RequestValidationContext = {
     teams,
     topics: withCrossTeamUsers(
       new Map([...Object.entries(shared), ...collectSharedTopics(appliedRequests, teams)]),
@@ -104,21 +104,21 @@ export function planTeamChanges(
     ),
     platform: { contact, topics: new Set(topics), users: new Set(users), acceptsTokens, hasTieredStorage },
   };
-  return merged.map(({ draft: teamDraft, memory }) => planForTeam(platform, teamDraft, memory, validation, now));
+  return merged.map(({ draft: teamDraft, memory }) => planForTeam(platform, teamDraft, memory, around, now));
 }
 
 function planForTeam(
   platform: RequestServerConfig,
   teamDraft: MergedTeamRequest,
   memory: AppliedTeamState,
-  validation: RequestValidationContext,
+  around: RequestValidationContext,
   now: number,
 ): TeamPlan {
-  const { team, submitted } = teamDraft;
-  const remembered = markUnrequestedItems(teamDraft, memory, validation, now);
+  const { team, heard } = teamDraft;
+  const remembered = markUnrequestedItems(teamDraft, memory, around, now);
   const existingTopics = Object.fromEntries(Object.entries(remembered.topics).map(([name, { item }]) => [name, item]));
-  const judged = validateTeamRequest(team, teamDraft.request, validation, existingTopics);
-  const ownerOf = createTeamOwnerLookup(validation.teams);
+  const judged = validateTeamRequest(team, teamDraft.request, around, existingTopics);
+  const ownerOf = createTeamOwnerLookup(around.teams);
   const problems = new Map([...teamDraft.problems].map(([id, found]) => [id, [...found]]));
   const addProblems = (found: readonly RequestProblem[]): void => {
     for (const problem of found) {
@@ -213,7 +213,7 @@ function planForTeam(
     left: left.map(([name]) => name).sort(),
     expired,
   };
-  const texts = submitted.requests.map(({ id, digest }) => [id, digest]);
+  const texts = heard.requests.map(({ id, digest }) => [id, digest]);
   const digest = createHash("sha256")
     .update(JSON.stringify([outcome, texts, [...problems], team]))
     .digest("hex");
@@ -221,7 +221,7 @@ function planForTeam(
   const changes = Object.fromEntries(
     dueTopics.map(({ item, spec }) => [spec.name, { item, spec: pickTopicLimitFields(spec) }]),
   );
-  return { team, requests: submitted.requests, ...outcome, problems, memory: next, changes, validation, digest };
+  return { team, requests: heard.requests, ...outcome, problems, memory: next, changes, around, digest };
 }
 
 function teamServiceAccounts(team: Team, { users }: AppliedTeamState, specs: readonly UserSpec[]): TeamServiceAccounts {

@@ -24,7 +24,7 @@ const answerKey = (request: string): string => (request === RULES_KEY ? `_${RULE
 
 export interface TeamPublishContext {
   readonly objects: TeamObjectsClient;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   readonly platform: RequestServerConfig;
   readonly decision: TeamPlan;
   readonly outcome: TeamApplyOutcome;
@@ -43,7 +43,7 @@ export async function publishTeamResults(context: TeamPublishContext): Promise<v
         await publish(context, namespace);
       } catch (error) {
         if (error instanceof TransientError) throw error;
-        context.logLine(`${team.name}: ${getErrorMessage(error)}`);
+        context.say(`${team.name}: ${getErrorMessage(error)}`);
       }
     }
 }
@@ -115,10 +115,10 @@ function fitSizeLimit(wanted: Readonly<Record<string, string>>): Readonly<Record
   return { ...wanted, [RULES_KEY]: why };
 }
 
-function teamWideEntries({ defaults, contact }: RequestServerConfig, { team, validation, memory, left }: TeamPlan) {
+function teamWideEntries({ defaults, contact }: RequestServerConfig, { team, around, memory, left }: TeamPlan) {
   const { defaultPartitions: partitions, retention, retentionBytes } = defaults;
   const applied = Object.values(memory.topics).map(({ spec }) => spec);
-  const rules = buildTeamRulesFile(team.name, validation, { partitions, retention, retentionBytes, contact }, applied);
+  const rules = buildTeamRulesFile(team.name, around, { partitions, retention, retentionBytes, contact }, applied);
   // Hide who else uses another team's topic, because that does not affect this team's rules.
   const topics = Object.entries(rules.topics).map(([name, topic]) => {
     return [name, topic.team === team.name ? topic : { ...topic, usedBy: [] }] as const;

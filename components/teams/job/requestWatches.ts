@@ -24,7 +24,7 @@ const DEFAULT_TIMES: RequestWatchTimes = { first: 250, longest: 30_000, healthy:
 export interface RequestWatchesOptions {
   readonly objects: Pick<TeamObjectsClient, "watch">;
   readonly onChange: (namespace: string) => void;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   readonly times?: RequestWatchTimes;
 }
 
@@ -59,7 +59,7 @@ export class RequestWatches {
   }
 
   async #keepWatching(namespace: string, answerConfigMap: string, signal: AbortSignal): Promise<void> {
-    const { objects, logLine, times = DEFAULT_TIMES } = this.#options;
+    const { objects, say, times = DEFAULT_TIMES } = this.#options;
     if (objects.watch === undefined) return;
     const onChange = (): void => {
       this.#options.onChange(namespace);
@@ -76,7 +76,7 @@ export class RequestWatches {
       if (failures === 0) logged = undefined;
       // A single failure is normal while an API server restarts.
       if (failures > 1 && reason !== logged && this.#running.get(namespace)?.signal === signal) {
-        logLine(`namespace ${namespace}: requests are only read periodically, because the watch fails: ${reason}`);
+        say(`namespace ${namespace}: requests are only read periodically, because the watch fails: ${reason}`);
         logged = reason;
       }
       await sleep(backoffDelayMs(failures, times), undefined, { signal }).catch(() => undefined);

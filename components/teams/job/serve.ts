@@ -31,7 +31,7 @@ export interface TeamRequestServerOptions {
   readonly clusterId: string | undefined;
   /** The time between two periodic rounds, in milliseconds. */
   readonly interval: number;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
 }
 
 /** Unchanged teams are reconciled again after this time, which reverts manual changes unless that would delete records. */
@@ -62,7 +62,7 @@ export class TeamRequestServer {
 
   constructor(options: TeamRequestServerOptions, apply = applyTeamChanges) {
     this.#options = options;
-    this.#reader = new TeamRequestReader(options.objects, options.logLine);
+    this.#reader = new TeamRequestReader(options.objects, options.say);
     this.#states = new TeamStateStore(options.objects);
     this.#apply = apply;
   }
@@ -112,8 +112,7 @@ export class TeamRequestServer {
         if (failures.has(team.name)) this.#failed.add(team.name);
         else this.#failed.delete(team.name);
       }
-      for (const [name, failure] of failures)
-        if (failure !== BATCH_FAILURE) this.#options.logLine(`${name}: ${failure}`);
+      for (const [name, failure] of failures) if (failure !== BATCH_FAILURE) this.#options.say(`${name}: ${failure}`);
       batches.push(
         ...batch
           .filter(({ team }) => failures.get(team.name) === BATCH_FAILURE)
@@ -170,13 +169,13 @@ export class TeamRequestServer {
     cluster: KafkaClusterClient,
     brokerEndpoint: KafkaClusterClientOptions,
   ): Promise<Map<string, string | typeof BATCH_FAILURE>> {
-    const { logLine, clusterId, key, objects } = this.#options;
+    const { say, clusterId, key, objects } = this.#options;
     const failures = new Map<string, string | typeof BATCH_FAILURE>();
     const forEach = <T extends TeamPlan>(decisions: readonly T[], body: (decision: T) => Promise<unknown>) =>
       forEachConcurrently(decisions, TEAM_CONCURRENCY, async (decision) => {
         await body(decision).catch((error: unknown) => failures.set(decision.team.name, describeError(error)));
       });
-    const publishContext = { objects, logLine, platform };
+    const publishContext = { objects, say, platform };
     const before = new Map(this.#states.known);
     // Store the state first, because items that were created just before a restart would otherwise be forgotten.
     await forEach(batch, async (decision) => {
@@ -195,10 +194,10 @@ export class TeamRequestServer {
       .map((decision) => ({ ...decision, passwords: deriveTeamPasswords(secret, decision.logins) }));
     if (wanted.length === 0) return failures;
     const approveLosses = () => approveRequestedLosses(cluster, platform, wanted, this.#states);
-    const options = { brokerEndpoint, clusterId, approveLosses, contact: platform.contact, logLine };
+    const options = { brokerEndpoint, clusterId, approveLosses, contact: platform.contact, say };
     const { problems, failure, ...result } = await this.#apply(cluster, wanted, options);
     if (failure !== undefined && wanted.length > 1) {
-      logLine(`processing ${wanted.length} teams one at a time, because processing them together failed: ${failure}`);
+      say(`processing ${wanted.length} teams one at a time, because processing them together failed: ${failure}`);
       for (const { team } of wanted) failures.set(team.name, BATCH_FAILURE);
       return failures;
     }
@@ -282,13 +281,13 @@ export async function serveTeamRequests(
   const onChange = (namespace: string): void => {
     changes.add(namespace);
   };
-  const watches = new RequestWatches({ objects: options.objects, logLine: options.logLine, onChange });
+  const watches = new RequestWatches({ objects: options.objects, say: options.say, onChange });
   const runRound = async (...round: Parameters<TeamRequestServer["round"]>): Promise<boolean> => {
     try {
       watches.follow(options.platform());
       return await server.round(...round);
     } catch (error) {
-      options.logLine(describeError(error));
+      options.say(describeError(error));
       return true;
     }
   };

@@ -44,7 +44,7 @@ export interface RequestRuleInput<T> {
   readonly team: Team;
   /** The team's whole request. */
   readonly request: TeamRequest;
-  readonly validation: RequestValidationContext;
+  readonly around: RequestValidationContext;
   readonly owners: TeamOwnerLookup;
 }
 export type RequestProblemDetails = Pick<RequestProblem, "found" | "expected" | "remedy">;

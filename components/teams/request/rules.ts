@@ -32,11 +32,11 @@ export const TEAM_REQUEST_RULES: Readonly<Record<string, string>> = {
 export function validateTeamRequest(
   team: Team,
   request: TeamRequest,
-  validation: RequestValidationContext,
+  around: RequestValidationContext,
   existingTopics: TeamRequest["topics"] = {},
 ): RequestValidationResult {
   const problems: RequestProblem[] = [];
-  const owners = createTeamOwnerLookup(validation.teams);
+  const owners = createTeamOwnerLookup(around.teams);
   const validItems = <T>(
     map: "topics" | "users",
     items: Readonly<Record<string, T>>,
@@ -45,7 +45,7 @@ export function validateTeamRequest(
     Object.entries(items).filter(([name, item]) => {
       // Stop at the first rule that refuses an item, because one reason is enough.
       for (const { id, check } of rules) {
-        const found = check({ name, item, team, request, validation, owners }).map(
+        const found = check({ name, item, team, request, around, owners }).map(
           ({ key = [], isWarning, ...details }) => ({
             ...requestProblem(id, [map, name, ...key], details),
             severity: isWarning ? ("warning" as const) : ("error" as const),
@@ -64,7 +64,7 @@ export function validateTeamRequest(
       (user[key] ?? []).filter((topic) => {
         // A refused topic has already been reported.
         if (Object.hasOwn(request.topics, topic) && !Object.hasOwn(effectiveTopics, topic)) return false;
-        const problem = topicAccessProblem(topic, ["users", name, key], team, effectiveTopics, validation);
+        const problem = topicAccessProblem(topic, ["users", name, key], team, effectiveTopics, around);
         if (problem) problems.push(problem);
         return problem === undefined;
       });

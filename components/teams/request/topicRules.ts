@@ -45,11 +45,11 @@ const TIERED_CONFIG_REMEDIES: ReadonlyMap<string, string> = new Map([
 export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>[] = [
   {
     ...NAME_OUTSIDE_TEAM_RULE,
-    check: ({ name, team, owners, validation }) => {
+    check: ({ name, team, owners, around }) => {
       const owner = owners(name);
       if (owner?.name === team.name) return [];
       if (owner) {
-        const remedy = contactTeamHint(validation, owner.name);
+        const remedy = contactTeamHint(around, owner.name);
         return [
           {
             found: `${JSON.stringify(name)}, which belongs to team ${owner.name}`,
@@ -61,8 +61,8 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
       const [prefix] = team.prefixes;
       const remedy =
         prefix === undefined
-          ? contactPlatformOwnerHint(validation)
-          : `rename it to ${prefix}${name}, or ${contactPlatformOwnerHint(validation)} for the name`;
+          ? contactPlatformOwnerHint(around)
+          : `rename it to ${prefix}${name}, or ${contactPlatformOwnerHint(around)} for the name`;
       return [{ found: JSON.stringify(name), expected: describeAllowedTeamNames(team), remedy }];
     },
   },
@@ -83,13 +83,13 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   {
     id: "team-topic-of-stack",
     summary: "A topic must be declared in only one place: by its team, or in the stack file.",
-    check: ({ name, validation }) =>
-      validation.platform.topics.has(name)
+    check: ({ name, around }) =>
+      around.platform.topics.has(name)
         ? [
             {
               found: `${name}, declared in the stack file`,
               expected: "only one declaration",
-              remedy: `${contactPlatformOwnerHint(validation)} to remove it from the stack file in the same change, which keeps its records`,
+              remedy: `${contactPlatformOwnerHint(around)} to remove it from the stack file in the same change, which keeps its records`,
             },
           ]
         : [],
@@ -124,15 +124,15 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   {
     id: "team-tiered-refused",
     summary: "A team's topic can be tiered only if the platform has tiered storage and the topic is not compacted.",
-    check: ({ item: { tiered = false, cleanupPolicy = "delete", state }, validation }) => {
+    check: ({ item: { tiered = false, cleanupPolicy = "delete", state }, around }) => {
       if (tiered === false || state === "absent") return [];
       const refused = (expected: string, remedy: string) => [
         { key: ["tiered"], found: String(tiered), expected, remedy },
       ];
-      if (validation.platform.hasTieredStorage !== true)
+      if (around.platform.hasTieredStorage !== true)
         return refused(
           "a platform with tiered storage",
-          `remove it, or ${contactPlatformOwnerHint(validation)} to set up tieredStorage`,
+          `remove it, or ${contactPlatformOwnerHint(around)} to set up tieredStorage`,
         );
       return cleanupPolicy.includes("compact") ? refused("a topic that is not compacted", "remove it") : [];
     },
@@ -154,10 +154,10 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   {
     id: "team-topic-in-use",
     summary: "A topic must not be deleted while other teams read or write it.",
-    check: ({ name, item, validation }) => {
-      const users = validation.topics.get(name)?.usedBy ?? [];
+    check: ({ name, item, around }) => {
+      const users = around.topics.get(name)?.usedBy ?? [];
       if (item.state !== "absent" || users.length === 0) return [];
-      const remedy = `have the other teams stop using it first: ${[...new Set(users.map((user) => contactTeamHint(validation, user.split(".")[0] ?? "")))].join(", ")}`;
+      const remedy = `have the other teams stop using it first: ${[...new Set(users.map((user) => contactTeamHint(around, user.split(".")[0] ?? "")))].join(", ")}`;
       return [
         {
           key: ["state"],
@@ -171,8 +171,8 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   {
     id: "team-unknown",
     summary: "A topic's `readers` and `writers` must be teams of this platform.",
-    check: ({ item, validation }) => {
-      const known = indexTeamNames(validation.teams);
+    check: ({ item, around }) => {
+      const known = indexTeamNames(around.teams);
       return (["readers", "writers"] as const).flatMap((key) =>
         (item[key] ?? [])
           .filter((name) => name !== ALL_TEAMS && !known.has(name))

@@ -62,25 +62,25 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
   {
     id: "team-user-of-stack",
     summary: "A user must be declared in only one place: by its team, or in the stack file.",
-    check: ({ name, team, validation }) => {
+    check: ({ name, team, around }) => {
       const fullName = teamUserName(team.name, name);
-      if (!validation.platform.users.has(fullName)) return [];
-      const remedy = `${contactPlatformOwnerHint(validation)} to remove it from the stack file in the same change, or rename it`;
+      if (!around.platform.users.has(fullName)) return [];
+      const remedy = `${contactPlatformOwnerHint(around)} to remove it from the stack file in the same change, or rename it`;
       return [{ found: `${fullName}, declared in the stack file`, expected: "only one declaration", remedy }];
     },
   },
   {
     id: "accounts-without-tokens",
     summary: "A user may only have a ServiceAccount if the brokers accept ServiceAccount tokens.",
-    check: ({ item: { account }, validation }) =>
-      account === undefined || validation.platform.acceptsTokens === true
+    check: ({ item: { account }, around }) =>
+      account === undefined || around.platform.acceptsTokens === true
         ? []
         : [
             {
               key: ["account"],
               found: `${account}, but the platform does not accept ServiceAccount tokens`,
               expected: "password authentication",
-              remedy: `remove it, or ${contactPlatformOwnerHint(validation)} for security.tokens.client`,
+              remedy: `remove it, or ${contactPlatformOwnerHint(around)} for security.tokens.client`,
             },
           ],
   },
@@ -119,11 +119,11 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
   },
   {
     ...NAME_OUTSIDE_TEAM_RULE,
-    check: ({ item: { streams }, team, validation, owners }) => {
+    check: ({ item: { streams }, team, around, owners }) => {
       if (streams === undefined) return [];
       const internalPrefix = `${streams}-`;
-      const isOwn = owners(streams)?.name === team.name && teamOwnsPrefix(validation.teams, team, internalPrefix);
-      const taken = indexByDashPrefix(validation.platform.topics).get(internalPrefix);
+      const isOwn = owners(streams)?.name === team.name && teamOwnsPrefix(around.teams, team, internalPrefix);
+      const taken = indexByDashPrefix(around.platform.topics).get(internalPrefix);
       if (isOwn && taken === undefined) return [];
       const found = `${JSON.stringify(streams)}${taken === undefined ? "" : `, which would allow it to delete ${taken}`}`;
       return [

@@ -88,7 +88,7 @@ export async function applyTopicPlan(
   cluster: KafkaClusterClient,
   plan: ReconcilePlan,
   retry: RetryOptions,
-  progress = retry.logLine,
+  progress = retry.say,
 ): Promise<AdminRequestOutcome> {
   const creates = plan.actions.filter((action) => action.kind === "create" || action.kind === "recreate");
   return mergeApplyOutcomes([

@@ -123,7 +123,7 @@ export async function applyBrokerConfigChanges(
     if (validateOnly) break;
     const wanted = pending;
     pending = wanted.filter((change, index) => next[index]?.to !== change.to);
-    if (pending.length > 0) retry.logLine(`brokers: ${pending.map((change) => describeStep(change, next)).join(", ")}`);
+    if (pending.length > 0) retry.say(`brokers: ${pending.map((change) => describeStep(change, next)).join(", ")}`);
     await waitForBrokersToApply(cluster, next, brokers, retry);
   }
   return { failures: [], raced: false };

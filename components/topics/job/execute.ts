@@ -161,7 +161,7 @@ export async function waitForEnoughBrokers(
   const deadline = Math.min(retry.deadline, Date.now() + BROKERS_JOIN_MS);
   let observed = first;
   for (let round = 0; observed.brokers.length < needed && Date.now() < deadline; round += 1) {
-    if (round % 4 === 0) retry.logLine(`waiting for ${needed} brokers (${observed.brokers.length} are up)`);
+    if (round % 4 === 0) retry.say(`waiting for ${needed} brokers (${observed.brokers.length} are up)`);
     await sleep(backoffDelayMs(round));
     observed = await readTopics();
   }

@@ -22,7 +22,7 @@ export function waitForTopicMetadata(cluster: KafkaClusterClient, topic: string,
   };
   // Retries are not logged, because the broker is expected to be busy with the previous request. The progress line
   // stays the last line.
-  return retryUntilDeadline(`topic ${topic}`, { ...retry, logLine: () => undefined }, isShown, {
+  return retryUntilDeadline(`topic ${topic}`, { ...retry, say: () => undefined }, isShown, {
     ...BACKOFF_MS,
     longest: 200,
   });

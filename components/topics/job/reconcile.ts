@@ -76,7 +76,7 @@ export async function reconcileCluster(
   out: Reporter,
 ): Promise<AgentExitCode> {
   const start = Date.now();
-  const retry = { deadline: options.deadline, logLine: out.progress };
+  const retry = { deadline: options.deadline, say: out.progress };
   const progress = (line: string): void => {
     retry.deadline = Date.now() + options.deadline - start;
     out.progress(line);

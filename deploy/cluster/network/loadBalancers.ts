@@ -195,7 +195,7 @@ export async function describeRejectedLoadBalancers(
 export async function waitForLoadBalancers(
   core: ServiceReader,
   settings: LoadBalancerSettings,
-  logLine: (text: string) => void,
+  say: (text: string) => void,
   pollMs = POLL_MS,
 ): Promise<string[]> {
   const start = Date.now();
@@ -211,7 +211,7 @@ export async function waitForLoadBalancers(
     const statuses = await readAllStatuses(core, settings);
     const awaited = statuses.flatMap(listAwaited);
     if (awaited.length === 0) return statuses.flatMap(describePendingLoadBalancers);
-    if (round === 0) logLine(`Waiting for the load balancers of ${awaited.map(({ service }) => service).join(", ")}.`);
+    if (round === 0) say(`Waiting for the load balancers of ${awaited.map(({ service }) => service).join(", ")}.`);
     await sleep(pollMs);
   }
 }

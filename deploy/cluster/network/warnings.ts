@@ -20,7 +20,7 @@ export async function findNetworkWarnings(
   stack: string,
   options: EngineOptions,
   { steps }: Pick<OperationResult, "steps">,
-  logLine: (text: string) => void,
+  say: (text: string) => void,
 ): Promise<string[]> {
   const { access, settings } = resolveStackAccess(stack, options);
   const attempt = async (subject: string, find: (client: KubernetesClient) => Promise<string[]>): Promise<string[]> => {
@@ -34,7 +34,7 @@ export async function findNetworkWarnings(
   const hasVerified = steps.some(({ urn }) => urn.includes("KafkaVerify$kubernetes:batch/v1:Job::"));
   const warnings = await Promise.all([
     listLoadBalancerListeners(settings).length > 0
-      ? attempt("Load balancers", ({ core }) => waitForLoadBalancers(core, settings, logLine))
+      ? attempt("Load balancers", ({ core }) => waitForLoadBalancers(core, settings, say))
       : [],
     settings.security.networkPolicies && settings.verify.enabled && hasVerified
       ? attempt("The enforcement of network policies", (client) => readPolicyWarnings(client, settings))

@@ -39,7 +39,7 @@ export async function findRunningRestart({ access, settings }: DeployedNodes): P
 export async function runRestartJob(
   nodes: DeployedNodes,
   selected: readonly ObservedPod[],
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): Promise<RestartJobResult> {
   const { access, settings, groups, checks } = nodes;
   const pods = selected.map(({ name, uid }) => ({ name, uid }));
@@ -48,7 +48,7 @@ export async function runRestartJob(
   const invocation = restartRequestedCommand.withInput({ groups, pods, checks }, timeout);
   const pod = await buildAdminPodSpec(nodes, invocation, { account: ROLLOUT_ACCOUNT, usesLease: true });
   const seconds = toSecondsRoundedUp(timeout + JOB_OVERHEAD_MS);
-  return watchRestart(nodes, pods, logLine, (watch) =>
+  return watchRestart(nodes, pods, say, (watch) =>
     runOneOffJob(access, { ...watch, name: RESTART_JOB_NAME, pod, seconds }),
   );
 }
@@ -56,9 +56,9 @@ export async function runRestartJob(
 export const followRestartJob = (
   nodes: DeployedNodes,
   { job, pods, seconds }: RunningRestart,
-  logLine: (line: string) => void,
+  say: (line: string) => void,
 ): Promise<RestartJobResult> =>
-  watchRestart(nodes, pods, logLine, (watch) => waitForJobResult(nodes.access, { ...watch, job, seconds }));
+  watchRestart(nodes, pods, say, (watch) => waitForJobResult(nodes.access, { ...watch, job, seconds }));
 
 /** The command reports a failure itself, because only the command knows how to continue. */
 const isProgressLine = (line: string): boolean => !/^(?:x|failed:) /.test(line);
@@ -66,15 +66,15 @@ const isProgressLine = (line: string): boolean => !/^(?:x|failed:) /.test(line);
 async function watchRestart(
   nodes: DeployedNodes,
   requested: readonly RequestedPod[],
-  logLine: (line: string) => void,
+  say: (line: string) => void,
   wait: (watch: Omit<JobWatchOptions, "job" | "seconds">) => Promise<PodRunResult>,
 ): Promise<RestartJobResult> {
-  const onLog = createLineForwarder(logLine, isProgressLine);
+  const onLog = createLineForwarder(say, isProgressLine);
   const onUnscheduled = (reason: string): void => {
-    logLine(`waiting: the Job's pod cannot be scheduled: ${reason}`);
+    say(`waiting: the Job's pod cannot be scheduled: ${reason}`);
   };
   const namespace = nodes.settings.namespace.name;
-  const result = await wait({ namespace, logLine, onLog, onUnscheduled, tailLines: FULL_LOG_LINES }).catch(
+  const result = await wait({ namespace, say, onLog, onUnscheduled, tailLines: FULL_LOG_LINES }).catch(
     (error: unknown): PodRunResult => {
       const { cause } = error as Error;
       if (cause instanceof ApiException && cause.code === 404) return { succeeded: false, log: "its Job was deleted" };

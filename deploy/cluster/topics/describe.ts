@@ -53,7 +53,7 @@ export async function describeTopic(
   const progress = { isConnected: false };
   const read = (client: KafkaClusterClient, signal: AbortSignal): Promise<TopicDescription> => {
     progress.isConnected = true;
-    return retryUntilDeadline(`topic ${topic}`, { deadline: start + TIMEOUT_MS, logLine: () => undefined }, () => {
+    return retryUntilDeadline(`topic ${topic}`, { deadline: start + TIMEOUT_MS, say: () => undefined }, () => {
       signal.throwIfAborted();
       return readTopicDescription(client, topic, stack.settings);
     });

@@ -10,7 +10,7 @@ export const [MIB, GIB] = [2 ** 20, 2 ** 30];
 
 export const testRetryOptions = (milliseconds = 10_000): RetryOptions => ({
   deadline: Date.now() + milliseconds,
-  logLine: () => undefined,
+  say: () => undefined,
 });
 
 /** Returns the replicas of a topic's partitions, in the form that `fakeBrokers` expects. */

@@ -216,18 +216,18 @@ export class StackUnderTest {
   nextVolumes(change: SettingsInput): Promise<readonly string[]> {
     this.configure(change);
     copyFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), join(this.#folder, "Pulumi.yaml"));
-    const logLine = (line: string) => {
+    const say = (line: string) => {
       console.log(`      ${new Date().toISOString().slice(11, 19)} ${line}`);
     };
-    return replaceStackVolumes(this.name, this.#options, { logLine, confirm: () => Promise.resolve() });
+    return replaceStackVolumes(this.name, this.#options, { say, confirm: () => Promise.resolve() });
   }
 
   /** Recovers the stack from its bucket, as `npm run backup -- recover` does, and returns the printed messages. */
   async recover(change: SettingsInput, env: NodeJS.ProcessEnv): Promise<string[]> {
     this.configure(change);
     const said: string[] = [];
-    const logLine = (text: string) => said.push(text);
-    await recoverPlatform(this.name, this.#options, { yes: true, logLine, env });
+    const say = (text: string) => said.push(text);
+    await recoverPlatform(this.name, this.#options, { yes: true, say, env });
     return said;
   }
 

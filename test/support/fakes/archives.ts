@@ -23,7 +23,7 @@ export function emptyArchive() {
   const log = fakeLog();
   const objects = new Map<string, Buffer>();
   const store: BackupStore = { prefix: "dev/", bucket: memoryBucket(objects) };
-  const retry = () => ({ deadline: 0, logLine: () => undefined });
+  const retry = () => ({ deadline: 0, say: () => undefined });
   log.make("orders", "first", 1);
   return {
     log,

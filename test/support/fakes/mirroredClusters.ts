@@ -350,10 +350,10 @@ export async function mirroredClusters() {
   if (!flow) throw new Error("no copy");
   const said: string[] = [];
   const documents: unknown[] = [];
-  const logLine = (text: string) => {
+  const say = (text: string) => {
     said.push(text);
   };
-  const retry = () => ({ deadline: Date.now() + 5_000, logLine: () => undefined });
+  const retry = () => ({ deadline: Date.now() + 5_000, say: () => undefined });
   const scene: FailoverContext = {
     flow,
     from: old.cluster,
@@ -362,8 +362,8 @@ export async function mirroredClusters() {
     workers: { api: workers.api, retry },
     copiers: { from: "User:mover", to: "User:mirror" },
     out: {
-      line: logLine,
-      error: logLine,
+      line: say,
+      error: say,
       progress: () => undefined,
       document: (value) => documents.push(value),
       terminationMessage: [],

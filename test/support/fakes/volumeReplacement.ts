@@ -112,7 +112,7 @@ export class VolumeReplacementCluster {
       findRefusals: () => Promise.resolve(this.refusals),
       lease: this.lease,
       deadline: (this.now + seconds) * 1000,
-      logLine: () => undefined,
+      say: () => undefined,
       clock: { now: () => this.now * 1000, sleep },
     };
     return runVolumeReplacementJob(run, whole);

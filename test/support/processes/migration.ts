@@ -39,7 +39,7 @@ const PARTITIONS = 2;
 const ZOOKEEPER_KAFKA_VERSION = "3.9.2";
 const DELETION_INTERVAL_MS = 3_000;
 const { ok: OK, drift: DRIFT } = AGENT_EXIT_CODES;
-const retry = () => ({ deadline: Date.now() + 20_000, logLine: () => undefined });
+const retry = () => ({ deadline: Date.now() + 20_000, say: () => undefined });
 
 /** Repeats a task until the returned function is called. A failure is ignored, because the next round tries again. */
 function repeat(pauseMs: number, task: () => Promise<void>): () => Promise<void> {

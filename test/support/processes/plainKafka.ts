@@ -90,7 +90,7 @@ export async function startPlainKafka(
     login: (user) => ({ brokers: brokers.addresses, sasl: sasl(user) }),
     allow: async (user, acls) => {
       const entries = acls.map((acl): AclBinding => ({ principal: `User:${user}`, acl }));
-      await createAclBindings(cluster, entries, { deadline: Date.now() + 30_000, logLine: () => undefined });
+      await createAclBindings(cluster, entries, { deadline: Date.now() + 30_000, say: () => undefined });
     },
     stop: async () => {
       await cluster.close();

@@ -50,7 +50,7 @@ async function isNotCreatedYet(
 async function usedIamRoleBefore(api: () => ApiServerClient, out: Reporter): Promise<boolean> {
   const name = currentJobName().replace(/-[^-]+$/, "");
   const what = `CronJob ${name}`;
-  const retry = { deadline: Date.now() + API_SERVER_TIMEOUT_MS, logLine: out.progress };
+  const retry = { deadline: Date.now() + API_SERVER_TIMEOUT_MS, say: out.progress };
   try {
     const found = await retryUntilDeadline(what, retry, async () =>
       bodyOrUndefined(

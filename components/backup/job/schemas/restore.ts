@@ -47,7 +47,7 @@ export async function importSchemasWithIds(
   // The registry continues the import even if its response is lost.
   await registry.bringIn(entries).catch((error: unknown) => {
     if (!(error instanceof TransientError)) throw error;
-    retry.logLine(error.message);
+    retry.say(error.message);
   });
   await retryUntilDeadline("the imported schemas", retry, async () => {
     const [first, ...others] = findChangedSchemaIds(entries, await registry.read());

@@ -20,12 +20,12 @@ const REGISTRY_TIME_SHARE = 1 / 3;
 export async function schemasToBackUp(
   registry: SchemaRegistryContents | undefined,
   store: BackupStore,
-  { deadline, logLine }: RetryOptions,
+  { deadline, say }: RetryOptions,
 ): Promise<{ readonly schemas?: readonly SubjectBackupEntry[]; readonly problem?: unknown }> {
   if (registry === undefined) return {};
   const now = Date.now();
   try {
-    const schemas = await readAllSchemas(registry, { deadline: now + (deadline - now) * REGISTRY_TIME_SHARE, logLine });
+    const schemas = await readAllSchemas(registry, { deadline: now + (deadline - now) * REGISTRY_TIME_SHARE, say });
     const before = (await findNewestBackupSchemas(store))?.schemas ?? [];
     // A schema that was permanently deleted is not a conflict.
     const conflict = findChangedSchemaIds(before, schemas).find(({ is }) => is !== undefined);

@@ -31,7 +31,7 @@ export async function readResolvConf(): Promise<string> {
 
 /** Returns whether a host name has an address. It retries if the DNS server fails. */
 export async function hostnameResolves(name: string): Promise<boolean> {
-  const retry = { deadline: Date.now() + 30_000, logLine: () => undefined };
+  const retry = { deadline: Date.now() + 30_000, say: () => undefined };
   return retryUntilDeadline(`address of ${name}`, retry, async () => {
     try {
       await lookup(name);

@@ -101,7 +101,7 @@ export async function findImagePullProblems(
 ): Promise<readonly string[]> {
   const { deployment = IMAGE_CHECK_APP, digest, apps = [] } = check;
   const withRetry = <T>(request: () => Promise<T>): Promise<T> =>
-    retryUntilDeadline("the image check", { deadline: Date.now() + API_WAIT_MS, logLine: out.progress }, request);
+    retryUntilDeadline("the image check", { deadline: Date.now() + API_WAIT_MS, say: out.progress }, request);
   const skip = (lines: readonly string[]): string[] => {
     out.line(`Continuing without the result of the image check. ${lines.join(" ")}`);
     return [];

@@ -73,7 +73,7 @@ export async function cordonLeavingBrokers(
   try {
     const { staying, leaving } = await readLiveBrokers(cluster, remaining);
     // An interrupted scale-down may have cordoned brokers that now remain.
-    await uncordonBrokers(cluster, staying, { logLine: out.line });
+    await uncordonBrokers(cluster, staying, { say: out.line });
     if (leaving.length === 0) return;
     const leavingIds = leaving.map(({ id }) => id);
     if (!(await supportsCordons(cluster))) {
@@ -86,7 +86,7 @@ export async function cordonLeavingBrokers(
     }
     const closed = await cordonBrokers(cluster, leaving);
     const cordoned = [...leavingIds, ...(await findCordonedBrokers(cluster, staying))];
-    await waitForControllerCordons(cluster, cordoned, { deadline: Date.now() + CORDON_WAIT_MS, logLine: out.progress });
+    await waitForControllerCordons(cluster, cordoned, { deadline: Date.now() + CORDON_WAIT_MS, say: out.progress });
     if (closed > 0) out.progress(`cordoned ${pluralize(closed, "broker")}, so that no new replicas are placed there`);
   } catch (error) {
     out.progress(
@@ -102,7 +102,7 @@ export async function uncordonLeavingBrokers(
   out: Reporter,
 ): Promise<void> {
   try {
-    await uncordonBrokers(cluster, (await readLiveBrokers(cluster, remaining)).leaving, { logLine: out.progress });
+    await uncordonBrokers(cluster, (await readLiveBrokers(cluster, remaining)).leaving, { say: out.progress });
   } catch (error) {
     out.progress(
       `could not uncordon ${describeLeavingBrokers(remaining)}, so they may still reject new replicas: ${describeError(error)}`,

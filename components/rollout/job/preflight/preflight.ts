@@ -90,7 +90,7 @@ export async function runPreflight(
     }
     return finishWithoutBrokers("no cluster", `no cluster yet: ${discovery} has no address`);
   }
-  const retry: RetryOptions = { deadline: options.deadline, logLine: out.progress };
+  const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   if (!(await waitForAnyBroker(options, retry))) {
     const leavingHost = await findLeavingHost(options);
     if (leavingHost !== undefined) {

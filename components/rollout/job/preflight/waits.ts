@@ -66,7 +66,7 @@ export async function updateThrottle(
   retry: RetryOptions,
 ): Promise<void> {
   await retryUntilDeadline("the list of running reassignments", retry, async () =>
-    throttleRunningMoves(cluster, await readClusterState(cluster), throttle, retry.logLine),
+    throttleRunningMoves(cluster, await readClusterState(cluster), throttle, retry.say),
   );
 }
 
@@ -76,7 +76,7 @@ export async function waitForReassignments(
   options: PreflightOptions,
   retry: RetryOptions,
 ): Promise<void> {
-  const throttled = new ThrottledReplicaLists(retry.logLine);
+  const throttled = new ThrottledReplicaLists(retry.say);
   await retryUntilDeadline("running reassignments to finish", retry, async () => {
     const names = await findProgressingMoves(cluster, options);
     if (names.length > 0 && options.throttle !== null)
@@ -98,7 +98,7 @@ export async function findPersistentProblems(
   retry: RetryOptions,
 ): Promise<string[]> {
   const limit = {
-    logLine: retry.logLine,
+    say: retry.say,
     deadline: options.checks ? withProblemDeadline(options, retry).deadline : Date.now(),
   };
   let problems: string[] = [];
@@ -134,7 +134,7 @@ export async function findPersistentProblems(
  */
 export async function waitForAnyBroker(
   { brokers, grace }: PreflightOptions,
-  { deadline, logLine }: RetryOptions,
+  { deadline, say }: RetryOptions,
 ): Promise<boolean> {
   const limit = Math.min(deadline, Date.now() + grace);
   for (let round = 0; ; round += 1) {
@@ -146,7 +146,7 @@ export async function waitForAnyBroker(
         "no broker accepts connections, and some connection attempts get no response: a network policy may block them, or a Kubernetes node may be down",
       );
     }
-    if (round % 5 === 1) logLine(`waiting for a broker to accept connections: ${brokers.join(",")}`);
+    if (round % 5 === 1) say(`waiting for a broker to accept connections: ${brokers.join(",")}`);
     await sleep(backoffDelayMs(round));
   }
 }

@@ -111,7 +111,7 @@ export interface UncordonOptions {
    * removed broker, and earlier releases of the platform cordoned with `*`, so these brokers lose a cordon of any value, once.
    */
   readonly joining?: readonly number[] | undefined;
-  readonly logLine?: (line: string) => void;
+  readonly say?: (line: string) => void;
 }
 
 /**
@@ -122,7 +122,7 @@ export interface UncordonOptions {
 export async function uncordonBrokers(
   cluster: KafkaClusterClient,
   brokers: readonly LiveBroker[],
-  { joining = [], logLine }: UncordonOptions = {},
+  { joining = [], say }: UncordonOptions = {},
 ): Promise<number> {
   const hasCordons = joining.length > 0 && (await supportsCordons(cluster));
   const changed = await Promise.all(
@@ -136,7 +136,7 @@ export async function uncordonBrokers(
       if (isJoining) changes.push({ name: JOINED_KEY, configOperation: SET, value: "true" });
       if (changes.length > 0) await alterBrokerConfigs(cluster, broker, changes);
       if (!isRemoved) return false;
-      logLine?.(
+      say?.(
         `broker ${broker.id} accepts replicas again: removed ${CORDON_KEY}=${value}, which was left from a scale-down`,
       );
       await waitUntilUncordoned(cluster, broker);

@@ -82,13 +82,13 @@ export async function runReassignmentLoop(
   const start = Date.now();
   let [lastReportAt, maxPending, idlePolls] = [0, 0, 0];
   const rate = limit ?? null;
-  const run = { logLine: retry.logLine, replicas: new ThrottledReplicaLists(retry.logLine) };
+  const run = { say: retry.say, replicas: new ThrottledReplicaLists(retry.say) };
   const findForeignRates = async ({ brokers }: ClusterState) =>
     keepsForeignRates ? foreignThrottleRates(await readThrottleRates(cluster, brokers), rate) : [];
   for (let isFirst = limit !== undefined && !keepsForeignRates; ; isFirst = false) {
     const pending = await retryUntilDeadline("the list of running reassignments", retry, async () => {
       const state = await readClusterState(cluster);
-      if (isFirst) await throttleRunningMoves(cluster, state, rate, retry.logLine);
+      if (isFirst) await throttleRunningMoves(cluster, state, rate, retry.say);
       // The step must run even while a broker does not answer, because it may have to cancel copies. The next poll
       // releases the remaining replicas.
       try {
@@ -108,7 +108,7 @@ export async function runReassignmentLoop(
           )
         : [];
       if (foreignThrottles.length === 0) return removeThrottlesWithRetry(cluster, retry);
-      retry.logLine(`throttles are kept, because somebody else has set ${describeThrottleRates(foreignThrottles)}`);
+      retry.say(`throttles are kept, because somebody else has set ${describeThrottleRates(foreignThrottles)}`);
       return;
     }
     maxPending = Math.max(maxPending, pending.length);
@@ -125,7 +125,7 @@ export async function runReassignmentLoop(
     }
     if (pending.length > 0 && Date.now() - lastReportAt > PROGRESS_INTERVAL_MS) {
       lastReportAt = Date.now();
-      retry.logLine(
+      retry.say(
         `${purpose}: ${maxPending - pending.length} of ${pluralize(maxPending, "partition")} (${seconds} s), next ${names}`,
       );
     }
@@ -139,7 +139,7 @@ export async function runReassignmentLoop(
  * somebody may have started a reassignment.
  */
 export async function removeThrottlesWithRetry(cluster: KafkaClusterClient, retry: RetryOptions): Promise<void> {
-  const attempt = async () => removeThrottlesIfIdle(cluster, await readClusterState(cluster), retry.logLine);
+  const attempt = async () => removeThrottlesIfIdle(cluster, await readClusterState(cluster), retry.say);
   await retryUntilDeadline("removal of throttles", retry, attempt);
 }
 

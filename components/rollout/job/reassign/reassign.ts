@@ -270,7 +270,7 @@ async function announceAndStart(
 ): Promise<void> {
   if (moves.length === 0) return;
   const limit = throttle === null ? "" : `, at most ${formatBytes(throttle)}/s per broker`;
-  retry.logLine(
+  retry.say(
     `moving ${pluralize(moves.length, "partition")}, ${formatBytes(sum(moves.map(({ bytes }) => bytes)))}${limit}`,
   );
   try {

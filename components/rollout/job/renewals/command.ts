@@ -34,7 +34,7 @@ export async function runRenewCommand(
   try {
     return await runWithLease(lease, stopped(), () =>
       connected((client) => {
-        const context = { api, cluster: guardedByLease(client, lease), lease, checks: true, logLine: out.progress };
+        const context = { api, cluster: guardedByLease(client, lease), lease, checks: true, say: out.progress };
         return restartForRenewals(context, input, deadline, out);
       }, RESTART_REQUEST_TIMEOUT_MS),
     );
@@ -60,7 +60,7 @@ export async function restartForRenewals(
     deadline,
   );
   if (selector.awaitedWindow !== undefined)
-    context.logLine(`the restarts wait for the maintenance window on ${selector.awaitedWindow}`);
+    context.say(`the restarts wait for the maintenance window on ${selector.awaitedWindow}`);
   const nodes = sets.reduce((total, { replicas }) => total + replicas, 0);
   // A pod that was replaced because it was down, and that is still down, has not loaded its certificate.
   const failed = ignored.filter((line) => restarted.some((name) => line.startsWith(`${name} `)));

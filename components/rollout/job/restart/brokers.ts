@@ -31,23 +31,23 @@ const LOGGED_TOPICS = 200;
 export class BrokerRestart {
   readonly #cluster: KafkaClusterClient;
   readonly #declaredIds: ReadonlySet<number>;
-  readonly #logLine: (line: string) => void;
+  readonly #say: (line: string) => void;
   readonly #lag = new ReplicaLagWatch();
   #mayHaveThrottles = true;
   #hasListedTopics = false;
   /** Explains the size of the batch that was chosen last. It is printed only if that batch really stops. */
   #remark: string | undefined;
 
-  constructor(cluster: KafkaClusterClient, declaredIds: readonly number[], logLine: (line: string) => void) {
+  constructor(cluster: KafkaClusterClient, declaredIds: readonly number[], say: (line: string) => void) {
     this.#cluster = cluster;
     this.#declaredIds = new Set(declaredIds);
-    this.#logLine = logLine;
+    this.#say = say;
   }
 
   /** A forgotten throttle would keep a restarted broker from catching up. A running reassignment keeps its throttle. */
   async #removeThrottles(state: ClusterState): Promise<void> {
     const isMoving = state.partitions.some(({ moving }) => moving);
-    if (this.#mayHaveThrottles) await removeThrottlesIfIdle(this.#cluster, state, this.#logLine);
+    if (this.#mayHaveThrottles) await removeThrottlesIfIdle(this.#cluster, state, this.#say);
     this.#mayHaveThrottles = isMoving;
   }
 
@@ -102,19 +102,19 @@ export class BrokerRestart {
     const hasWork = !this.#hasListedTopics || (this.#mayHaveThrottles && !isMoving);
     const warn = (task: string) => (error: unknown) => {
       if (error instanceof LeaseLostError) throw error;
-      this.#logLine(`Warning: could not ${task}: ${describeError(error)}`);
+      this.#say(`Warning: could not ${task}: ${describeError(error)}`);
     };
     await this.#removeThrottles(state).catch(warn("look for forgotten replication throttles"));
     if (this.#hasListedTopics) return hasWork;
     this.#hasListedTopics = true;
     await findTopicsWithFewReplicas(this.#cluster, state.partitions, pendingIds).then((topics) => {
-      for (const line of describeRestartDowntime(topics, LOGGED_TOPICS)) this.#logLine(`Warning: ${line}`);
+      for (const line of describeRestartDowntime(topics, LOGGED_TOPICS)) this.#say(`Warning: ${line}`);
     }, warn("list the topics with too few replicas"));
     return hasWork;
   }
 
   noteStop(): void {
-    if (this.#remark !== undefined) this.#logLine(this.#remark);
+    if (this.#remark !== undefined) this.#say(this.#remark);
     this.#remark = undefined;
   }
 

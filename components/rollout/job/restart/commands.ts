@@ -43,7 +43,7 @@ export async function restartOutdatedPods(
         checks,
         nextHosts: listenerSecrets?.nextHosts,
         window: window && createRestartWindow(api, window),
-        logLine: out.progress,
+        say: out.progress,
       };
       if (remainingBrokers !== undefined)
         await drainRemovedPods(restartContext, group.sets, remainingBrokers, deadline);
@@ -57,7 +57,7 @@ export async function restartOutdatedPods(
     RESTART_REQUEST_TIMEOUT_MS,
   );
   if (window && result.problems.includes(WINDOW_CLOSED)) return reportMissedWindow(result, window.maintenance, out);
-  return reportDeployedPods({ api, logLine: out.progress }, { sets: group.sets, checks, listenerSecrets }, result, out);
+  return reportDeployedPods({ api, say: out.progress }, { sets: group.sets, checks, listenerSecrets }, result, out);
 }
 
 /** A broker becomes Ready without a usable Secret, so the Secrets are checked before the deployment may continue. */
@@ -70,7 +70,7 @@ export async function reportDeployedPods(
   const warnings = result.ignored.length > 0 ? [`${result.ignored.join("; ")}; see ${RESTART_RUNBOOK}`] : [];
   if (listenerSecrets !== undefined && result.problems.length === 0) {
     const guard = new ListenerSecretGuard(context);
-    const retry = { deadline: Date.now() + SECRETS_CHECK_MS, logLine: context.logLine };
+    const retry = { deadline: Date.now() + SECRETS_CHECK_MS, say: context.say };
     const { unusable, problems } = await retryUntilDeadline("the listeners' Secrets", retry, async () => {
       const pods = await findPods(context.api, sets);
       // The next Job would move partitions to a broker that the listener's clients cannot reach.
@@ -95,7 +95,7 @@ export async function restartRequestedPods(
   const affected = groups.filter(({ sets }) => listPodRefs(sets).some(({ name }) => names.has(name)));
   const result = await runWithLease(lease, stopped(), () =>
     connected((client) => {
-      const context = { api, cluster: guardedByLease(client, lease), lease, checks, logLine: out.progress };
+      const context = { api, cluster: guardedByLease(client, lease), lease, checks, say: out.progress };
       return restartGroups(context, affected, () => selectRequestedPods(pods), deadline);
     }, RESTART_REQUEST_TIMEOUT_MS),
   );

@@ -38,7 +38,7 @@ async function sortBySize(
  * A failure is only reported, because Kafka also elects the preferred leaders by itself, every five minutes.
  * @returns whether a partition has changed its leader
  */
-export async function returnLeadership(cluster: KafkaClusterClient, logLine: (line: string) => void): Promise<boolean> {
+export async function returnLeadership(cluster: KafkaClusterClient, say: (line: string) => void): Promise<boolean> {
   let hasElected = false;
   const attempt = async (): Promise<void> => {
     const { brokers, partitions } = await readPlacement(cluster);
@@ -57,11 +57,11 @@ export async function returnLeadership(cluster: KafkaClusterClient, logLine: (li
     }
   };
   try {
-    const retry = { deadline: Date.now() + TIMEOUT_MS, logLine };
+    const retry = { deadline: Date.now() + TIMEOUT_MS, say };
     await retryUntilDeadline("the brokers to lead their partitions", retry, attempt, { first: 200, longest: 1_000 });
   } catch (error) {
     if (error instanceof LeaseLostError) throw error;
-    logLine(`The brokers do not lead all of their partitions yet: ${describeError(error)}`);
+    say(`The brokers do not lead all of their partitions yet: ${describeError(error)}`);
   }
   return hasElected;
 }

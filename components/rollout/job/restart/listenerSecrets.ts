@@ -31,7 +31,7 @@ export interface ListenerSecretsContext {
   /** The hosts that new pods advertise. Only a deployment knows them, and other callers assume that they do not change. */
   readonly nextHosts?: ListenerHosts | undefined;
   readonly api: ApiServerClient;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   /** By default the sidecar is asked on its port. */
   readonly readSidecar?: SidecarStateReader | undefined;
 }
@@ -139,16 +139,14 @@ export class ListenerSecretGuard {
 
   /** A sidecar that does not answer must not prevent a restart, which may be what repairs it. */
   async #readProblems(name: string, host: string): Promise<InspectedBroker["problems"]> {
-    const { readSidecar = readSidecarState, logLine } = this.#context;
+    const { readSidecar = readSidecarState, say } = this.#context;
     try {
       const body = await readSidecar(host);
       this.#silent.delete(name);
       return parseListenerProblems(body);
     } catch (error) {
       if (!this.#silent.has(name))
-        logLine(
-          `The sidecar of ${name} does not show whether its listeners' Secrets are usable: ${describeError(error)}`,
-        );
+        say(`The sidecar of ${name} does not show whether its listeners' Secrets are usable: ${describeError(error)}`);
       this.#silent.add(name);
       return undefined;
     }

@@ -48,7 +48,7 @@ export interface RestartLoopOptions {
   readonly startTimeout: number;
   /** If false, only the pods that this run has stopped are waited for. Defaults to true. */
   readonly checks?: boolean;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   readonly period?: number;
   readonly clock?: Clock | undefined;
 }
@@ -124,7 +124,7 @@ function describePods(pods: readonly NodePod[], describe: (pod: NodePod) => stri
 }
 
 export async function runRestartLoop(target: RestartTarget, options: RestartLoopOptions): Promise<RestartResult> {
-  const { clock = SYSTEM_CLOCK, deadline, logLine } = options;
+  const { clock = SYSTEM_CLOCK, deadline, say } = options;
   const run = new RestartRun(target, options, clock);
   let reported = { text: "", at: 0 };
   for (;;) {
@@ -140,7 +140,7 @@ export async function runRestartLoop(target: RestartTarget, options: RestartLoop
     // The names and numbers of partitions change in every round.
     const text = round.waiting.join("; ").replace(/\d+ partitions? ([^:]*).*/, "$1");
     if (text !== "" && (text !== reported.text || clock.now() - reported.at >= REPEAT_PROGRESS_MS)) {
-      logLine(`waiting: ${round.waiting.join("; ")}`);
+      say(`waiting: ${round.waiting.join("; ")}`);
       reported = { text, at: clock.now() };
     }
     await clock.sleep(options.period ?? pollingPeriod(run.podCount));
@@ -285,7 +285,7 @@ class RestartRun {
       Object.assign(this.#record(pod), { stopped: { uid: pod.uid, at, wasUp: pod.isDown !== true }, unreadySince: at });
       this.#restarted.push(pod.name);
       const action = pod.isDown === true ? `Replacing ${pod.name}, which is down,` : `Restarting ${pod.name},`;
-      this.#options.logLine(`${action} because ${pod.restartReason ?? ""}.`);
+      this.#options.say(`${action} because ${pod.restartReason ?? ""}.`);
     }
     return { waiting };
   }
@@ -299,7 +299,7 @@ class RestartRun {
     if (record.stopped === undefined) return;
     const seconds = Math.round((this.#clock.now() - record.stopped.at) / 1000);
     record.stopped = undefined;
-    this.#options.logLine(`${pod.name} is Ready again after ${seconds} s.`);
+    this.#options.say(`${pod.name} is Ready again after ${seconds} s.`);
   }
 }
 

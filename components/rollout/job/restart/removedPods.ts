@@ -31,7 +31,7 @@ export async function listRemovedPods(api: ApiServerClient, sets: readonly NodeS
 
 /** Keeps the removed brokers empty until their pods are gone. The settle Job moves or reports whatever is left. */
 export async function drainRemovedPods(
-  { api, cluster, logLine }: Pick<RestartContext, "api" | "cluster" | "logLine">,
+  { api, cluster, say }: Pick<RestartContext, "api" | "cluster" | "say">,
   sets: readonly NodeSetRef[],
   remaining: RemainingBrokers,
   deadline: number,
@@ -39,15 +39,15 @@ export async function drainRemovedPods(
   while (Date.now() < deadline) {
     try {
       if ((await listRemovedPods(api, sets)).length === 0) return;
-      const retry = { deadline: Math.min(deadline, Date.now() + ATTEMPT_MS), logLine };
+      const retry = { deadline: Math.min(deadline, Date.now() + ATTEMPT_MS), say };
       // The topics are only seconds old, and throttled copies might not catch up before the brokers have to stop.
       const options = { retry, throttle: undefined, asTheyAre: true, skipsUnmovable: true };
       const moved = await drainBrokers(cluster, remaining, options);
-      if (moved > 0) logLine(`Moved ${pluralize(moved, "new partition")} off the brokers that are stopping.`);
+      if (moved > 0) say(`Moved ${pluralize(moved, "new partition")} off the brokers that are stopping.`);
     } catch (error) {
       // A broker that stops during a handshake can cause any error, including an authentication error.
       if (error instanceof LeaseLostError) throw error;
-      logLine(`Could not empty the brokers that are stopping: ${describeError(error)}`);
+      say(`Could not empty the brokers that are stopping: ${describeError(error)}`);
     }
     await sleep(POLL_INTERVAL_MS);
   }

@@ -34,11 +34,11 @@ export async function restartGroups<Set extends NodeSetRef>(
   selectorFor: (group: NodeGroup<Set>) => PodSelector<Set>,
   deadline: number,
 ): Promise<RestartResult> {
-  const { checks, logLine, clock } = context;
+  const { checks, say, clock } = context;
   let total: RestartResult = { restarted: [], pending: [], problems: [], ignored: [] };
   for (const group of groups) {
     const target = new NodeGroupTarget(context, group, selectorFor(group));
-    const result = await runRestartLoop(target, { deadline, startTimeout: group.startTimeout, checks, logLine, clock });
+    const result = await runRestartLoop(target, { deadline, startTimeout: group.startTimeout, checks, say, clock });
     const restarted = [...total.restarted, ...result.restarted];
     total = { ...result, restarted, ignored: [...total.ignored, ...result.ignored] };
     if (result.problems.length > 0) break;

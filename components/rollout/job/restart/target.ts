@@ -62,7 +62,7 @@ export interface RestartContext extends Pick<ListenerSecretsContext, "readSideca
   readonly checks: boolean;
   /** By default the restart may begin at any time. */
   readonly window?: RestartWindow | undefined;
-  readonly logLine: (line: string) => void;
+  readonly say: (line: string) => void;
   /** Defaults to the system clock. */
   readonly clock?: Clock | undefined;
 }
@@ -117,7 +117,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     for (const { name, set, ordinal } of listPodRefs(group.sets))
       if (set.firstId !== undefined) this.#ids.set(name, set.firstId + ordinal);
     const hasPeers = group.role === "brokers" && this.#ids.size > 1;
-    this.#brokers = hasPeers ? new BrokerRestart(context.cluster, [...this.#ids.values()], context.logLine) : undefined;
+    this.#brokers = hasPeers ? new BrokerRestart(context.cluster, [...this.#ids.values()], context.say) : undefined;
   }
 
   async readPods(): Promise<NodePod[]> {
@@ -189,9 +189,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
       if (error instanceof LeaseLostError) throw error;
       if (this.#group.role === "controllers" && (await this.#mayRelyOnReadiness(pods))) return firstAlone;
       if (this.#group.role === "brokers" && this.#isPortClosed(error, pods)) {
-        this.#context.logLine(
-          "All brokers are Ready, but refuse connections to the client port, so readiness decides.",
-        );
+        this.#context.say("All brokers are Ready, but refuse connections to the client port, so readiness decides.");
         return firstAlone;
       }
       this.#rejectedSince = isTransientError(error) ? undefined : (this.#rejectedSince ?? Date.now());
@@ -283,7 +281,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   }
 
   async afterReturn(): Promise<void> {
-    if (this.#brokers && (await returnLeadership(this.#context.cluster, this.#context.logLine)))
+    if (this.#brokers && (await returnLeadership(this.#context.cluster, this.#context.say)))
       this.#electedAt = Date.now();
   }
 }

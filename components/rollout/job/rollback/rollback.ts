@@ -94,11 +94,7 @@ class Rollback {
   }
 
   #retry<T>(attempt: () => Promise<T>): Promise<T> {
-    return retryUntilDeadline(
-      "the API server",
-      { deadline: Date.now() + GRACE_MS, logLine: this.#context.logLine },
-      attempt,
-    );
+    return retryUntilDeadline("the API server", { deadline: Date.now() + GRACE_MS, say: this.#context.say }, attempt);
   }
 
   /**
@@ -187,14 +183,14 @@ class Rollback {
     for (const { name, state, lastState } of first?.pod ? listContainers(first.pod) : []) {
       const { exitCode, message } = state?.terminated ?? lastState?.terminated ?? {};
       if (!exitCode || !message) continue;
-      this.#context.logLine(`The last output of container ${name} in ${first?.name}:`);
-      for (const line of toSafeLogLines(toTextLog(message))) this.#context.logLine(`  ${line}`);
+      this.#context.say(`The last output of container ${name} in ${first?.name}:`);
+      for (const line of toSafeLogLines(toTextLog(message))) this.#context.say(`  ${line}`);
     }
   }
 
   /** @returns a sentence about the StatefulSet if it was not restored completely */
   async #restore(set: DeployedNodeSet, record: RollbackRecord): Promise<string | undefined> {
-    const { api, lease, logLine, job } = this.#context;
+    const { api, lease, say, job } = this.#context;
     const target = {
       name: set.name,
       generation: this.#initial.get(set)?.metadata.generation,
@@ -216,7 +212,7 @@ class Rollback {
     const failure = await attempt((objects) => restoreConfig(api, objects, set.name));
     if (failure !== undefined)
       return `${listSets([set])} has its old pod template again, but every pod that is lost returns with the new properties, because ${failure}.`;
-    logLine(`Rolled StatefulSet ${set.name} back to the pod template of the last finished deployment.`);
+    say(`Rolled StatefulSet ${set.name} back to the pod template of the last finished deployment.`);
     return undefined;
   }
 

@@ -32,16 +32,16 @@ const LONGEST_WAIT_WITHOUT_POD_MS = 120_000;
 export async function waitBeforeBrokersStart(
   api: ApiServerClient,
   { listeners, newBrokers }: LoadBalancersBeforeStart,
-  { logLine }: Pick<RetryOptions, "logLine">,
+  { say }: Pick<RetryOptions, "say">,
 ): Promise<AgentExitCode> {
   const start = Date.now();
   for (const listener of listeners) {
     const { timeout, mayNeedPod } = listener;
     const deadline = start + (mayNeedPod ? Math.min(timeout, LONGEST_WAIT_WITHOUT_POD_MS) : timeout);
-    const pending = await waitForListener(api, listener, newBrokers, { deadline, logLine });
+    const pending = await waitForListener(api, listener, newBrokers, { deadline, say });
     if (pending.length === 0) continue;
     if (!mayNeedPod) throw missingAddressError(api, listener, pending, "the new brokers were not started");
-    logLine(`starting the brokers, because ${pending.join(", ")} may get an address only once a pod runs`);
+    say(`starting the brokers, because ${pending.join(", ")} may get an address only once a pod runs`);
   }
   return AGENT_EXIT_CODES.ok;
 }
@@ -56,11 +56,11 @@ export async function waitForNewLoadBalancers(
   api: ApiServerClient,
   listeners: readonly BrokerLoadBalancers[],
   newBrokers: readonly number[],
-  { deadline, logLine }: RetryOptions,
+  { deadline, say }: RetryOptions,
 ): Promise<void> {
   const start = Date.now();
   for (const listener of listeners) {
-    const retry = { deadline: Math.min(deadline, start + listener.timeout), logLine };
+    const retry = { deadline: Math.min(deadline, start + listener.timeout), say };
     const pending = await waitForListener(api, listener, newBrokers, retry);
     if (pending.length > 0)
       throw missingAddressError(api, listener, pending, "no partitions were moved to the new brokers");
@@ -106,9 +106,7 @@ async function waitForListener(
     if (pending.length === 0) return;
     if ((await findPending(others)).length < others.length)
       throw new TransientError(`${pending.join(", ")} without an address`);
-    retry.logLine(
-      "not waiting for load balancers, because this cluster reports no address for any other broker either",
-    );
+    retry.say("not waiting for load balancers, because this cluster reports no address for any other broker either");
     pending = [];
   }).catch((error: unknown) => {
     if (!(error instanceof TransientError) || pending.length === 0) throw error;

@@ -73,7 +73,7 @@ export async function runPostRolloutTasks(
   options: PostRolloutOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
-  const retry: RetryOptions = { deadline: options.deadline, logLine: out.progress };
+  const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   const moveOptions = { retry, throttle: options.throttle, keepFree: options.keepFree };
   const remaining = toRemainingBrokers(options);
   const remainingIds = remainingBrokerIds(remaining);
@@ -103,7 +103,7 @@ export async function runPostRolloutTasks(
   // whose old address is still cached (test/endurance/dnsCache.test.ts).
   const cordoned = await retryUntilDeadline("the remaining brokers", retry, async () => {
     const live = (await readClusterState(cluster)).brokers.filter(({ id }) => upIds.includes(id));
-    await uncordonBrokers(cluster, live, { joining, logLine: out.line });
+    await uncordonBrokers(cluster, live, { joining, say: out.line });
     return findCordonedBrokers(cluster, live);
   });
   for (const id of cordoned) out.line(describeCordonedBroker(id));

@@ -41,7 +41,7 @@ export async function expandClaims(
   out: Reporter,
   isNew = false,
 ): Promise<AgentExitCode> {
-  const retry: RetryOptions = { deadline, logLine: out.progress };
+  const retry: RetryOptions = { deadline, say: out.progress };
   const grown: string[] = [];
   const expandClaim = async (target: DesiredClaimSize): Promise<string | undefined> => {
     const attempt = async (): Promise<void> => {

@@ -274,7 +274,7 @@ export class SimulatedNodes {
     const readSidecar = (pod: string) =>
       Promise.resolve().then(() => this.sidecarState(pod, this.outdated.includes(pod)));
     const { api, nextHosts } = this;
-    return { api, cluster, lease, checks, readSidecar, nextHosts, logLine: (line) => this.lines.push(line) };
+    return { api, cluster, lease, checks, readSidecar, nextHosts, say: (line) => this.lines.push(line) };
   }
 
   /** Runs `body` while `Date.now` returns the simulated time. */

@@ -49,9 +49,9 @@ describe("R-BKP-05 backup -- recover", () => {
       ups.push(without);
       return refuses(ups.length) ? Promise.reject(new Error("no node has room")) : Promise.resolve();
     };
-    const logLine = (text: string) => said.push(text);
+    const say = (text: string) => said.push(text);
     const engine = { configFile, env: { KUBECONFIG: api.kubeconfig } };
-    await recoverPlatform("lost", engine, { yes: true, env: KEYS, ...options, logLine, up });
+    await recoverPlatform("lost", engine, { yes: true, env: KEYS, ...options, say, up });
     return said.join("\n");
   };
   /** Returns the agent commands that the Jobs ran, except for `backup-list`. */

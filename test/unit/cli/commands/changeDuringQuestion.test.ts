@@ -65,7 +65,7 @@ interface Case {
   readonly setUp: () => Platform | Promise<Platform>;
 }
 
-const retry = () => ({ deadline: Date.now() + 5_000, logLine: () => undefined });
+const retry = () => ({ deadline: Date.now() + 5_000, say: () => undefined });
 
 const printReport = (report: { readonly outcome: string }, out: Reporter): number => {
   out.document(report);

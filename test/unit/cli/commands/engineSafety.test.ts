@@ -78,8 +78,8 @@ describe("the commands that run the engine", () => {
   it("migrate volumes prints its plan as one JSON document in a dry run", async () => {
     const stdout = mock.method(process.stdout, "write", () => true);
     const stderr = mock.method(process.stderr, "write", () => true);
-    const { logLine, confirm } = createVolumePrompts({ stack: "shop", dryRun: true, json: true }, "current");
-    logLine("These claims are deleted:\n  data-kafka-0");
+    const { say, confirm } = createVolumePrompts({ stack: "shop", dryRun: true, json: true }, "current");
+    say("These claims are deleted:\n  data-kafka-0");
     const confirmed = confirm("");
     for (const stub of [stdout, stderr]) stub.mock.restore();
     await assert.rejects(confirmed, DryRunEnd);

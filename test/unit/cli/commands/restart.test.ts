@@ -83,7 +83,7 @@ describe("the commands that restart pods and connectors", () => {
       api.others.splice(0, api.others.length, ...nodePods());
       return Promise.resolve(answer);
     };
-    const dialogue = { logLine: (line: string) => void said.push(line), confirm };
+    const dialogue = { say: (line: string) => void said.push(line), confirm };
     return restartPods({ stack: "shop", ...input }, { engine: engine(), context: "fake" }, dialogue);
   }
 

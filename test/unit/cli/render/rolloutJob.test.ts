@@ -137,11 +137,7 @@ describe("the rollout Job of rendered manifests", () => {
         return Promise.resolve({ code: 200, body: { items } });
       };
       const api = { namespace: "kafka", send } as unknown as ApiServerClient;
-      await endOlderJobs(
-        api,
-        { name: nameOf(own), uid: nameOf(own) },
-        { deadline: Date.now(), logLine: () => undefined },
-      );
+      await endOlderJobs(api, { name: nameOf(own), uid: nameOf(own) }, { deadline: Date.now(), say: () => undefined });
       assert.deepEqual(deleted, [nameOf(previous)]);
     }
   });

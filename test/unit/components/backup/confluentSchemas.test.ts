@@ -100,7 +100,7 @@ describe("schemas of Confluent's registry", () => {
   });
 
   it("are imported with their ids and metadata, referenced schemas first, and are read page by page", async () => {
-    const retry = { deadline: Date.now() + 5_000, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 5_000, say: () => undefined };
     for (const round of ["new", "again"]) {
       await importSchemasWithIds(registry, entries.map(withoutReferences), retry);
       assert.deepEqual(await registry.read(), entries.map(withoutReferences), round);

@@ -17,7 +17,7 @@ describe("R-DR-05 a restore drill", () => {
   let objects: Map<string, Buffer>;
   /** The number of successful restore drills, by topic. */
   let proven: Record<string, number>;
-  const retry = () => ({ deadline: 0, logLine: () => undefined });
+  const retry = () => ({ deadline: 0, say: () => undefined });
   const store = () => ({ prefix: "dev/", bucket: memoryBucket(objects) });
 
   const append = (...values: readonly string[]) => {

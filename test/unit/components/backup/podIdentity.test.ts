@@ -78,7 +78,7 @@ describe("EKS Pod Identity", () => {
     ];
     const s3 = await startFakeS3("kafka-backups");
     try {
-      const retry = () => ({ deadline: Date.now() + 10_000, logLine: () => undefined });
+      const retry = () => ({ deadline: Date.now() + 10_000, say: () => undefined });
       const { bucket } = await openBackupStore({ bucket: "kafka-backups", endpoint: s3.endpoint }, retry, env);
       writeToken("rotated");
       await bucket.put("one", "1");

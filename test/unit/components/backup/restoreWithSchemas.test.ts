@@ -18,7 +18,7 @@ const schemas = (...texts: string[]): SubjectBackupEntry[] => [
 describe("a restore of records with schema ids", () => {
   const store: BackupStore = { prefix: "dev/", bucket: memoryBucket(new Map()) };
   const log = fakeLog();
-  const retry = () => ({ deadline: 0, logLine: () => undefined });
+  const retry = () => ({ deadline: 0, say: () => undefined });
   const restore = (now: SubjectBackupEntry[]) => {
     const registry = {
       read: () => Promise.resolve(now),

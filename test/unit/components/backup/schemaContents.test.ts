@@ -134,7 +134,7 @@ describe("a new schema registry", () => {
   const begin = async (from = open) => {
     let text = "";
     const out = createReporter(false, { out: { write: (line) => (text += line) }, err: { write: () => "" } });
-    await seedRegistryFromBackup(registry, from, { deadline: Date.now() + 300, logLine: () => undefined }, out);
+    await seedRegistryFromBackup(registry, from, { deadline: Date.now() + 300, say: () => undefined }, out);
     return text;
   };
   const write = (id: string, schemas: MetadataSnapshot["schemas"]) =>
@@ -147,7 +147,7 @@ describe("a new schema registry", () => {
   before(async () => {
     s3 = await startFakeS3("b");
     const keys = { accessKeyId: "key", secretAccessKey: "secret" };
-    const retry = () => ({ deadline: 0, logLine: () => undefined });
+    const retry = () => ({ deadline: 0, say: () => undefined });
     const options = { bucket: "b", region: "us-east-1", endpoint: s3.endpoint };
     store = { prefix: "p/", bucket: openS3Bucket(options, keys, retry) };
     await write("2027-01-01T00-00-00Z-0001", [EVENTS]);
@@ -184,7 +184,7 @@ describe("a new schema registry", () => {
   });
 
   it("is left out of backups if it has reassigned the ids of backed-up schemas", async () => {
-    const toBackUp = () => schemasToBackUp(registry, store, { deadline: Date.now() + 300, logLine: () => undefined });
+    const toBackUp = () => schemasToBackUp(registry, store, { deadline: Date.now() + 300, say: () => undefined });
     held = [{ ...ORDERS, versions: [version(1, 2, '"bytes"')] }];
     const { schemas, problem } = await toBackUp();
     assert.equal(schemas, undefined);

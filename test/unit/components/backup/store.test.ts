@@ -38,7 +38,7 @@ const SNAPSHOT: MetadataSnapshot = {
 describe("the backup store", () => {
   let s3: FakeS3;
   let store: BackupStore;
-  const retry = { deadline: 0, logLine: () => undefined };
+  const retry = { deadline: 0, say: () => undefined };
   const about = (id: string) => ({
     id,
     taken: new Date(parseBackupIdTime(id)).toISOString(),
@@ -153,7 +153,7 @@ describe("the backup store", () => {
   it("retries if S3 responds with 503", async () => {
     let busy = 2;
     s3.refuse = () => ((busy -= 1) >= 0 ? 503 : undefined);
-    const patient = { deadline: Date.now() + 10_000, logLine: () => undefined };
+    const patient = { deadline: Date.now() + 10_000, say: () => undefined };
     const place = { bucket: "kafka-backups", region: "x", endpoint: s3.endpoint };
     const bucket = openS3Bucket(place, { accessKeyId: "key", secretAccessKey: "s" }, () => patient);
     await bucket.put("a", "text");
@@ -166,7 +166,7 @@ describe("the backup store", () => {
     const open = (ms: number) =>
       openS3Bucket(place(), { accessKeyId: "key", secretAccessKey: "s" }, () => ({
         deadline: Date.now() + ms,
-        logLine: () => undefined,
+        say: () => undefined,
       }));
     const ANSWERS = [
       { status: 404, body: "404 page not found" },
@@ -220,7 +220,7 @@ describe("the backup store", () => {
     const body = "<Error><Code>RequestTimeout</Code><Message>too slow</Message></Error>";
     s3.inFront = () => ((late -= 1) >= 0 ? { status: 400, body } : undefined);
     const place = { bucket: "kafka-backups", region: "x", endpoint: s3.endpoint };
-    const patient = { deadline: Date.now() + 10_000, logLine: () => undefined };
+    const patient = { deadline: Date.now() + 10_000, say: () => undefined };
     await openS3Bucket(place, { accessKeyId: "key", secretAccessKey: "s" }, () => patient).put("a", "text");
   });
 

@@ -141,7 +141,7 @@ describe("the mover, if a broker fails after the copies have started,", () => {
     };
     const call = (...args: Parameters<typeof answer>) => Promise.resolve().then(() => answer(...args));
     const { outcome, reason } = await executeBalancePlan({ call } as unknown as KafkaClusterClient, MOVES, {
-      retry: { deadline: Date.now() + 60_000, logLine: () => undefined },
+      retry: { deadline: Date.now() + 60_000, say: () => undefined },
       brokers,
       throttle: null,
       keepFree: () => 0,

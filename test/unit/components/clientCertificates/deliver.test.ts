@@ -94,7 +94,7 @@ describe("deliver-certificates", () => {
   /** @param retryMs how long the command may retry. By default it tries once. */
   const deliver = (retryMs = 0, tolerates?: "renewals" | "all") =>
     runAgentCommand((out) =>
-      deliverCertificates(api, "plan", { deadline: Date.now() + retryMs, logLine: out.progress }, out, tolerates),
+      deliverCertificates(api, "plan", { deadline: Date.now() + retryMs, say: out.progress }, out, tolerates),
     );
   const deliveredCertificates = () => [SHOP, BILLING].map((path) => api.files(path)["tls.crt"]);
   /** Runs `action` once, just before the first request that matches. */

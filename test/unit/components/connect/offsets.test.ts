@@ -20,7 +20,7 @@ describe("the offsets of a connector", () => {
     const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
     return runConnectorOffsets(
       { url, connector: "shop", ...(change && { change }) },
-      { deadline: Date.now() + 20_000, logLine: () => undefined },
+      { deadline: Date.now() + 20_000, say: () => undefined },
     );
   };
   /** The report reaches the command as ordinary JSON. */

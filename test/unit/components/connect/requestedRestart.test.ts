@@ -42,7 +42,7 @@ describe("a requested restart of a connector", () => {
       connector: "orders",
       onlyFailed: true,
     } as const;
-    const options = { deadline: Date.now() + timeout, logLine: () => undefined, steadyMs: 1_000 };
+    const options = { deadline: Date.now() + timeout, say: () => undefined, steadyMs: 1_000 };
     return { ...(await runConnectorRestart({ ...input, ...change }, options)) };
   }
 

@@ -71,7 +71,7 @@ describe("moving clients between clusters", () => {
       args[1] === "FetchNamedLog"
         ? FETCH_BY_NAME_APIS.FetchNamedLog.async(throttled, { topic: "orders", partition: 0, offset: 0, size: 1 })
         : asked(old.cluster, args)) as KafkaClusterClient["call"];
-    const retry = () => ({ deadline: Date.now() + 300, logLine: () => undefined });
+    const retry = () => ({ deadline: Date.now() + 300, say: () => undefined });
     const running = runSwitchover({ ...scene, retry, from: { ...old.cluster, call } }, ALL);
     await assert.rejects(running, /THROTTLING_QUOTA_EXCEEDED/, said.join("\n"));
     assert.ok(old.isOpen("orders"));
@@ -134,7 +134,7 @@ describe("moving clients between clusters", () => {
       const answer = (await asked((isLate ? late : old).cluster, args)) as object;
       return isLate ? { ...answer, stable: 1 } : answer;
     }) as KafkaClusterClient["call"];
-    const retry = { deadline: Date.now() + 3_000, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 3_000, say: () => undefined };
     const log = (await openPartitionLogs({ ...old.cluster, call }, ["orders"], retry)).get("orders")?.[0];
     assert.equal(log && (await readLastRecord(log))?.offset, 1);
   });

@@ -222,7 +222,7 @@ describe("`next volumes`", () => {
     const own = (): VolumeReplacementContext => ({
       applied: state.applied,
       settings,
-      logLine: () => undefined,
+      say: () => undefined,
       confirm: () => step("confirm"),
       pause: {
         during: async (work) => {

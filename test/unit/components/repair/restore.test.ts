@@ -30,11 +30,7 @@ async function run(configMaps: Record<string, object>, onWrite = () => undefined
   };
   const silent = { write: () => undefined };
   const api = { namespace: "kafka", send } as ApiServerClient;
-  await restoreObjects(
-    api,
-    { deadline: 0, logLine: () => undefined },
-    createReporter(false, { out: silent, err: silent }),
-  );
+  await restoreObjects(api, { deadline: 0, say: () => undefined }, createReporter(false, { out: silent, err: silent }));
   return written;
 }
 

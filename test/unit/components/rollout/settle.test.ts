@@ -118,10 +118,7 @@ describe("settle", () => {
     Object.assign(fake.partitions.get("a-0") ?? {}, { leader: 1, isr: [1] });
     Object.assign(fake.partitions.get("a-1") ?? {}, { leader: 2 });
     // The election is called directly, because `settle` first waits until all replicas are in sync.
-    const elected = await electPreferredLeaders(fake.cluster, {
-      deadline: Date.now() + 10_000,
-      logLine: () => undefined,
-    });
+    const elected = await electPreferredLeaders(fake.cluster, { deadline: Date.now() + 10_000, say: () => undefined });
     assert.deepEqual([elected, fake.partitions.get("a-0")?.leader, fake.partitions.get("a-1")?.leader], [1, 1, 1]);
   });
 

@@ -4,7 +4,7 @@ import { unregisterRemovedBrokers } from "../../../../components/rollout/job/set
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 
 const keepThreeBrokers = ({ cluster }: FakeBrokers, timeoutMs: number): Promise<number[]> =>
-  unregisterRemovedBrokers(cluster, 3, { deadline: Date.now() + timeoutMs, logLine: () => undefined });
+  unregisterRemovedBrokers(cluster, 3, { deadline: Date.now() + timeoutMs, say: () => undefined });
 
 describe("unregistering removed brokers", () => {
   it("waits until they have stopped", async () => {

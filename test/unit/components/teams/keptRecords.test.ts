@@ -16,7 +16,7 @@ function setUp() {
   /** Returns the answer. Each request gets a new server, which knows only what the previous server has stored. */
   const request = async (...topics: readonly string[]): Promise<string> => {
     ask("shop", "all", `topics: { ${topics.join(", ")} }`);
-    const options = { key: () => "key", objects, clusterId: undefined, interval: 0, logLine: () => undefined };
+    const options = { key: () => "key", objects, clusterId: undefined, interval: 0, say: () => undefined };
     const server = new TeamRequestServer({ ...options, platform: () => platform });
     while (!(await server.round(kafka.cluster, ENDPOINT)));
     return data("configmaps", "kafka-answer", "shop")["all"] ?? "";

@@ -39,14 +39,14 @@ function world(count: number) {
     return answer;
   };
   const cluster = { ...kafka.cluster, call };
-  const logLine = (line: string) => said.push(line);
+  const say = (line: string) => said.push(line);
   const server = new TeamRequestServer({
     platform: () => platform,
     key: () => "key",
     objects,
     clusterId: undefined,
     interval: 0,
-    logLine,
+    say,
   });
   const serve = async () => {
     while (!(await server.round(cluster, ENDPOINT)));
@@ -61,7 +61,7 @@ function world(count: number) {
     const users = teams.map((name) => ({ name, logins: [name], state: "present" as const, acls: [], quotas }));
     const access = { users, passwords: new Map(), kept: new Set<string>(), brokerEndpoint: ENDPOINT };
     const topics = names.map((name) => toTeamTopicSpec(name, {}, platform));
-    const stream = { write: (text: string) => logLine(text.trimEnd()) };
+    const stream = { write: (text: string) => say(text.trimEnd()) };
     return reconcileCluster(
       cluster,
       { topics, access, brokerConfig: undefined, metadataVersion: undefined },

@@ -51,7 +51,7 @@ function program(world: ReturnType<typeof cluster>, platform = () => PLATFORM) {
         objects: world.api,
         clusterId: undefined,
         interval: 1,
-        logLine: (line) => said.push(line),
+        say: (line) => said.push(line),
       },
       (_, wanted) => {
         applied.push(...wanted);

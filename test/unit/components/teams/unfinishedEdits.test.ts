@@ -13,7 +13,7 @@ function createWorld(grace = 0) {
   const platform = { ...singleBrokerPlatform(["shop", "billing"]), grace, acceptsTokens: true } as const;
   const kafka = fakeKafka({}, 1);
   const { api: objects, ask, data } = namespacesInMemory(platform);
-  const options = { key: () => "key", objects, clusterId: undefined, interval: 0, logLine: () => undefined };
+  const options = { key: () => "key", objects, clusterId: undefined, interval: 0, say: () => undefined };
   const appliedUsers: string[] = [];
   // Users are only recorded, because the test of a password needs a real broker.
   const apply: typeof applyTeamChanges = (cluster, teams, applyOptions) => {

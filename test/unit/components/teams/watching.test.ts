@@ -39,7 +39,7 @@ function createWorld(interval: number) {
     },
   };
   const platform = () => config.platform;
-  const options = { platform, key: () => "key", objects, clusterId: undefined, interval, logLine: () => undefined };
+  const options = { platform, key: () => "key", objects, clusterId: undefined, interval, say: () => undefined };
   const ask = (team: string, topic: string, isWatched = true): void => {
     namespaces.ask(team, "all", `topics: { ${team}.${topic}: {} }`);
     if (isWatched) watchers.get(team)?.();
@@ -154,8 +154,8 @@ describe("a watch that keeps failing", () => {
       return Promise.reject(new Error("forbidden"));
     };
     const times = { first: 2, longest: 1_000, healthy: NEVER_MS };
-    const logLine = (line: string) => said.push(line);
-    const watches = new RequestWatches({ objects: { watch }, onChange: () => undefined, logLine, times });
+    const say = (line: string) => said.push(line);
+    const watches = new RequestWatches({ objects: { watch }, onChange: () => undefined, say, times });
     watches.follow(singleBrokerPlatform(["shop"]));
     try {
       await until(() => attempts.length >= 7);

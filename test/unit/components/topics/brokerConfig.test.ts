@@ -259,7 +259,7 @@ describe("finalising cluster features", () => {
       return Promise.resolve({ errorCode: 0, topics: [{ partitions: [{ currentVoters: [{ replicaDirectoryId }] }] }] });
     };
     const cluster = { call, close: () => Promise.resolve() } as unknown as FakeKafka["cluster"];
-    assert.equal(await prepareDynamicQuorum(cluster, { deadline: Date.now() + 5_000, logLine: () => undefined }), true);
+    assert.equal(await prepareDynamicQuorum(cluster, { deadline: Date.now() + 5_000, say: () => undefined }), true);
     assert.deepEqual(asked, ["DescribeQuorum", "UpdateFeatures", "UpdateFeatures", "DescribeQuorum"]);
   });
 

@@ -6,7 +6,7 @@ const ACCESS = {
   passwords: new Map([["app", "secret"]]),
   brokerEndpoint: { brokers: ["a:1", "b:1", "c:1"], security: { protocol: "SASL_PLAINTEXT" } },
 } as const;
-const patient = () => ({ deadline: Date.now() + 60_000, logLine: () => undefined });
+const patient = () => ({ deadline: Date.now() + 60_000, say: () => undefined });
 
 describe("the wait for new credentials", () => {
   it("lasts until every reachable broker accepts the credentials", async () => {

@@ -33,7 +33,7 @@ async function applied(...errors: number[]) {
     { call, close: () => Promise.resolve() } as unknown as KafkaClusterClient,
     { actions: ACTIONS },
     { passwords: new Map([["shop", "secret"]]) },
-    { deadline: Date.now() + 5_000, logLine: () => undefined },
+    { deadline: Date.now() + 5_000, say: () => undefined },
   );
   return { calls, failures: failures.length };
 }

@@ -32,7 +32,7 @@ const SPEC: VerifySpec = {
   roundTripTopic: "verify",
 };
 const OPTIONS = { brokers: [], security: { protocol: "PLAINTEXT" as const } };
-const retry = () => ({ deadline: 0, logLine: () => undefined });
+const retry = () => ({ deadline: 0, say: () => undefined });
 
 const commandContext = (out: Reporter) => ({
   ...{ out, retry, env: {}, brokers: [], clusterId: undefined, clientConfig: undefined },

@@ -43,7 +43,7 @@ async function failures(kafka: FakeKafka, disk: Disk | "offline" = ROOMY, input:
     options: { brokers: ["kafka:9092"], security: { protocol: "PLAINTEXT" as const } },
     spec,
     topics: undefined,
-    retry: { deadline: 0, logLine: () => undefined },
+    retry: { deadline: 0, say: () => undefined },
   };
   const { code, lines } = await runAgentCommand((out) =>
     runVerifyChecks(context, undefined, out, createHealthChecks(health)),

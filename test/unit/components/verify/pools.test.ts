@@ -26,7 +26,7 @@ async function runCheck(check: string, ids: readonly number[], full?: number): P
   const { cluster, volumes } = new DiskGuardCluster();
   for (const id of ids) volumes.set(id, { total: 100 * GIB, free: (id === full ? 1 : 50) * GIB });
   const options = { brokers: ["kafka:9092"], security: { protocol: "PLAINTEXT" as const } };
-  const context = { cluster, options, spec, topics: undefined, retry: { deadline: 0, logLine: () => undefined } };
+  const context = { cluster, options, spec, topics: undefined, retry: { deadline: 0, say: () => undefined } };
   const checks = [...VERIFY_CHECKS, ...createHealthChecks(health)].filter(({ title }) => title === check);
   const { lines } = await runAgentCommand((out) => runVerifyChecks(context, undefined, out, checks));
   return lines[0] ?? "";

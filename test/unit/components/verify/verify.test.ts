@@ -31,7 +31,7 @@ async function run(
     options: { brokers: ["kafka:9092"], security: { protocol: "PLAINTEXT" } },
     spec: { ...SPEC, ...spec },
     topics: [{ name: "billing", ...BILLING, state: "present", recreate: false }],
-    retry: { deadline: Date.now(), logLine: () => undefined },
+    retry: { deadline: Date.now(), say: () => undefined },
   };
   const checks = own ?? VERIFY_CHECKS.filter((check) => ids.includes(check.id));
   const code = await runVerifyChecks(context, undefined, out, checks);

@@ -60,7 +60,7 @@ describe("a pause", () => {
     stack: "shop",
     access: { kubeconfig: file("kubeconfig") },
     namespace: "kafka",
-    logLine: (line) => said.push(line),
+    say: (line) => said.push(line),
   });
   const migration = () => createCommandPause(target(), "migrate volumes", "--local");
 
@@ -141,7 +141,7 @@ describe("a pause", () => {
       repairPod("backup", { phase: "Running" }, { serviceAccountName: "kafka-backup" }),
       repairPod("hanging", { phase: "Running" }),
     ];
-    await waitForRunningRepair(locatePause(target()), target().logLine, 10);
+    await waitForRunningRepair(locatePause(target()), target().say, 10);
     assert.match(said.join(), /running in pod hanging\.$/);
   });
 
@@ -165,7 +165,7 @@ describe("a pause", () => {
     ] as const) {
       store({ reason: "recovery" });
       intercept = (method, path) => (method === forbidden && path === STACK_PATH ? 403 : undefined);
-      const result = await resume("shop", { ...options(), onProgress: target().logLine });
+      const result = await resume("shop", { ...options(), onProgress: target().say });
       assert.deepEqual([stored, result.reconciliationRequested, said.length], [undefined, false, warnings]);
     }
   });

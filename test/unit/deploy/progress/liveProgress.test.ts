@@ -55,13 +55,13 @@ describe("the progress display", () => {
     const times = openStepDurationCache("dev", join(folder, "deep", "dev.json"));
     const display = startProgressDisplay({ isTTY, columns, write }, times, { env: {}, ...options });
     stops.push(display.stop);
-    const logLine = ({ urn }: Step, message: Partial<Message>): void => {
+    const say = ({ urn }: Step, message: Partial<Message>): void => {
       display.onEvent({ kind: "message", message: { severity: "info", text: "", urn, ...message } });
     };
     return {
       ...display,
       write,
-      logLine,
+      say,
       output: () => output,
       lines: () => renderTerminal(output).map((line) => line.replace(/^[⠀-⣿]/, "*")),
       start: (step: Step) => {
@@ -71,7 +71,7 @@ describe("the progress display", () => {
         display.onEvent({ kind: "done", step, seconds });
       },
       act: (step: Step, activity: Activity) => {
-        logLine(step, { text: [activity.stage, activity.detail].join(), activity });
+        say(step, { text: [activity.stage, activity.detail].join(), activity });
       },
     };
   }
@@ -91,12 +91,12 @@ describe("the progress display", () => {
     it(`leaves one line for each finished step of the platform ${isTTY ? "on a terminal" : "in a log"}`, () => {
       const shown = open(isTTY);
       shown.start(ISSUER);
-      shown.logLine(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
-      shown.logLine(ISSUER, { text: "Has no .status.conditions", transient: true });
+      shown.say(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
+      shown.say(ISSUER, { text: "Has no .status.conditions", transient: true });
       wait(5);
       shown.finish(ISSUER, 5);
       shown.start(BROKERS);
-      shown.logLine(BROKERS, { text: "Skipping await logic" });
+      shown.say(BROKERS, { text: "Skipping await logic" });
       shown.finish(BROKERS, 51.4);
       shown.finish({ ...TOPICS, op: "delete-replaced" }, 1);
       shown.finish({ ...TOPICS, op: "replace" }, 0);
@@ -232,8 +232,8 @@ describe("the progress display", () => {
     shown.start(ISSUER);
     for (const seconds of [40, 40]) {
       assert.doesNotMatch(shown.output(), /ErrGetKeyPair/);
-      shown.logLine(ISSUER, { text: "Resource has condition Ready=False", transient: true });
-      shown.logLine(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
+      shown.say(ISSUER, { text: "Resource has condition Ready=False", transient: true });
+      shown.say(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
       wait(seconds);
     }
     shown.stop();
@@ -246,7 +246,7 @@ describe("the progress display", () => {
   it("forgets a provider's warning when the step makes progress", () => {
     const shown = open(true);
     shown.start(BROKERS);
-    shown.logLine(BROKERS, { severity: "warning", text: "FailedMount", transient: true });
+    shown.say(BROKERS, { severity: "warning", text: "FailedMount", transient: true });
     shown.act(BROKERS, { detail: "1 of 3 pods ready" });
     wait(200);
     assert.doesNotMatch(shown.output(), /Warning/);
@@ -287,7 +287,7 @@ describe("the progress display", () => {
   it("prints the cause of a failure while other steps are still running", () => {
     const shown = open(false);
     for (const step of [BROKERS, TOPICS]) shown.start(step);
-    shown.logLine(TOPICS, { severity: "error", text: providerJobError("refused: 1 change") });
+    shown.say(TOPICS, { severity: "error", text: providerJobError("refused: 1 change") });
     shown.onEvent({ kind: "failed", step: TOPICS, seconds: 4 });
     wait(3);
     assert.deepEqual(shown.lines(), [
@@ -299,7 +299,7 @@ describe("the progress display", () => {
   it("reports an interrupted step as stopped, not as failed", () => {
     const shown = open(false);
     for (const step of [BROKERS, TOPICS]) shown.start(step);
-    shown.logLine(BROKERS, { severity: "error", text: "Resource operation was cancelled" });
+    shown.say(BROKERS, { severity: "error", text: "Resource operation was cancelled" });
     shown.onEvent({ kind: "failed", step: BROKERS, seconds: 4, stopped: true });
     wait(5);
     assert.deepEqual(shown.lines(), [
@@ -310,7 +310,7 @@ describe("the progress display", () => {
   it("prints every resource and message if it is verbose", () => {
     const shown = open(false, { verbose: true });
     shown.start(ISSUER);
-    shown.logLine(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
+    shown.say(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
     shown.finish(ISSUER, 1);
     assert.deepEqual(shown.lines(), [
       `  certificates-issuer: ${KEY_PAIR}`,

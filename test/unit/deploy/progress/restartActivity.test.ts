@@ -39,7 +39,7 @@ describe("the activity of a restart Job", () => {
     const shown: Promise<string>[] = [];
     const blockers = [[], ["broker 2 is not in sync"]];
     let log = "";
-    const logLine = (line: string): void => {
+    const say = (line: string): void => {
       log += `${line}\n`;
       shown.push(show([...states], log));
       if (line.endsWith("is starting")) states[states.indexOf("starting")] = "new";
@@ -57,7 +57,7 @@ describe("the activity of a restart Job", () => {
       states[Number(name.at(-1))] = "starting";
       return Promise.resolve(undefined);
     };
-    const options = { deadline: Date.now() + 20_000, startTimeout: 20_000, period: 1, logLine };
+    const options = { deadline: Date.now() + 20_000, startTimeout: 20_000, period: 1, say };
     await runRestartLoop({ readPods: () => Promise.resolve(states.map(toPod)), choose, stop }, options);
     assert.deepEqual(await Promise.all(shown), [
       "Restarting kafka-2 (1 of 2)",

@@ -26,7 +26,7 @@ function migrate(events: string[], context: Partial<VolumeReplacementContext>): 
     settings: settings({}),
     cluster: cluster as VolumeReplacementClient,
     pause: { during: (work) => work(), isLeftOver: () => assert.fail(), end: () => assert.fail() },
-    logLine: (line) => events.push(line),
+    say: (line) => events.push(line),
     confirm: () => Promise.reject(new Error("declined")),
     preview: () => Promise.resolve(previewIn("first")),
     up: () => assert.fail(),

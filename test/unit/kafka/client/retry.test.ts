@@ -60,13 +60,13 @@ describe("retry", () => {
   it("repeats an attempt until it succeeds", async () => {
     let left = 2;
     const attempt = () => (left-- > 0 ? Promise.reject(new TransientError("not yet")) : Promise.resolve("done"));
-    const retry = { deadline: Date.now() + 5_000, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 5_000, say: () => undefined };
     assert.equal(await retryUntilDeadline("it", retry, attempt, { first: 1, longest: 1 }), "done");
   });
 
   it("logs the reason and duration of the wait after a second, but not at every attempt", async () => {
     const said: string[] = [];
-    const retry = { deadline: Date.now() + 2_500, logLine: (line: string) => said.push(line) };
+    const retry = { deadline: Date.now() + 2_500, say: (line: string) => said.push(line) };
     const attempt = () => Promise.reject(new NetworkError("connect ECONNREFUSED"));
     await assert.rejects(retryUntilDeadline("brokers at k:1", retry, attempt, { first: 100, longest: 100 }), {
       message: /^brokers at k:1: gave up after \d s: connect ECONNREFUSED$/,
@@ -80,12 +80,9 @@ describe("retry", () => {
       calls += 1;
       return Promise.reject(new Error("wrong"));
     };
-    await assert.rejects(
-      retryUntilDeadline("it", { deadline: Date.now() + 5_000, logLine: () => undefined }, attempt),
-      {
-        message: "wrong",
-      },
-    );
+    await assert.rejects(retryUntilDeadline("it", { deadline: Date.now() + 5_000, say: () => undefined }, attempt), {
+      message: "wrong",
+    });
     assert.equal(calls, 1);
   });
 

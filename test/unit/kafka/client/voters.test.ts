@@ -70,7 +70,7 @@ class FakeQuorum {
 
 const wanted = (...ids: number[]): DesiredVoters =>
   new Map(ids.map((id) => [id, [{ name: "CONTROLLER", host: `kafka-controller-${id - 100}`, port: 9093 }]]));
-const retry = (ms = 10_000) => ({ deadline: Date.now() + ms, logLine: () => undefined });
+const retry = (ms = 10_000) => ({ deadline: Date.now() + ms, say: () => undefined });
 const idsOf = (fake: FakeQuorum) => fake.voters.map(({ id }) => id);
 
 describe("voters of a dynamic quorum", () => {

@@ -23,8 +23,8 @@ describe("the client of the API server", () => {
     await once(server.listen(0, "127.0.0.1"), "listening");
     const access = { kubeconfig: kubeconfigOf((server.address() as AddressInfo).port) };
     try {
-      const read = (retryMs: number, logLine?: () => void) =>
-        createKubernetesClient(access, { timeoutMs: 300, retryMs, logLine }).core.readNamespace({ name: "a" });
+      const read = (retryMs: number, say?: () => void) =>
+        createKubernetesClient(access, { timeoutMs: 300, retryMs, say }).core.readNamespace({ name: "a" });
       await assert.rejects(read(0), /no answer within 0\.3 s/);
       assert.equal((await read(50_000, () => (isSilent = false))).metadata?.name, "a");
     } finally {

@@ -9,7 +9,7 @@ const kraftBrokers = (): FakeBrokers =>
 
 const drain = ({ cluster }: FakeBrokers, timeout: number): Promise<number> =>
   drainBrokers(cluster, 3, {
-    retry: { deadline: Date.now() + timeout, logLine: () => undefined },
+    retry: { deadline: Date.now() + timeout, say: () => undefined },
     throttle: null,
     lag: 60_000,
   });

@@ -40,7 +40,7 @@ describe("a change of the replication factor while a broker is down", () => {
   it("reports its progress in the form that a deployment displays", async () => {
     const fake = fakeBrokers(3, roundRobin(3, 3));
     const lines: string[] = [];
-    const retry = { ...testRetryOptions(), logLine: (line: string) => void lines.push(line) };
+    const retry = { ...testRetryOptions(), say: (line: string) => void lines.push(line) };
     await applyReplicationFactors(fake.cluster, factor(2), { retry, throttle: null });
     assert.deepEqual(
       lines.map(parseJobActivity).find(({ stage }) => stage !== undefined),

@@ -18,7 +18,7 @@ describe("the removal of throttles", () => {
       fake.up.delete(1);
       return Promise.reject(new TransientError("broker 1 refuses connections"));
     };
-    const retry = { deadline: Date.now() + 10_000, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 10_000, say: () => undefined };
     await reassignAndWait({ call } as unknown as KafkaClusterClient, [], { retry, throttle: 1 });
     assert.equal(countLeftoverConfigs(fake), 0);
   });

@@ -26,7 +26,7 @@ describe("a partition whose only replica is on a removed broker that has stopped
 
   it("does not keep the other partitions from moving", async () => {
     const fake = scaleDown([3]);
-    const retry = { deadline: Date.now() + 1_500, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 1_500, say: () => undefined };
     const options = { retry, throttle: undefined, asTheyAre: true, skipsUnmovable: true, lag: 0 };
     assert.equal(await drainBrokers(fake.cluster, 2, options), 1);
     assert.deepEqual(fake.partitions.get("held-0")?.replicas.toSorted(), [0, 1]);
@@ -37,7 +37,7 @@ describe("a partition whose only replica is on a removed broker that has stopped
 describe("a new partition with more replicas than brokers remain", () => {
   it("does not keep the other partitions from leaving a broker that is stopping", async () => {
     const fake = fakeBrokers(3, { "wide-0": [0, 1, 2], "single-0": [2] });
-    const retry = { deadline: Date.now() + 1_500, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 1_500, say: () => undefined };
     const options = { retry, throttle: undefined, asTheyAre: true, skipsUnmovable: true, lag: 0 };
     assert.equal(await drainBrokers(fake.cluster, 2, options), 1);
     assert.notDeepEqual(fake.partitions.get("single-0")?.replicas, [2]);
@@ -47,7 +47,7 @@ describe("a new partition with more replicas than brokers remain", () => {
 describe("the topic of `verify`", () => {
   it("loses a replica if fewer brokers remain than it has replicas", async () => {
     const fake = fakeBrokers(4, { [`${VERIFY_TOPIC}-0`]: [3, 0, 2] });
-    const retry = { deadline: Date.now() + 1_500, logLine: () => undefined };
+    const retry = { deadline: Date.now() + 1_500, say: () => undefined };
     await drainBrokers(fake.cluster, 2, { retry, throttle: null, lag: 0 });
     assert.deepEqual(fake.partitions.get(`${VERIFY_TOPIC}-0`)?.replicas, [0, 1]);
   });
