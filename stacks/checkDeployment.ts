@@ -33,7 +33,7 @@ import { mayOverwriteFields } from "./provider.ts";
 import { errorInStackFile, inStackFile, type StackFileLocation } from "./settings/files/problemFile.ts";
 import { readPulumiConfig } from "./settings/files/source.ts";
 import { assertNoForeignObjects } from "./state/foreignObjects.ts";
-import { type RolloutRecord } from "./state/formats.ts";
+import type { RolloutRecord } from "./state/formats.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { type FixedObject, listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";

@@ -11,7 +11,7 @@ import {
   type StoredRolloutRecord,
 } from "../../stacks/state/formats.ts";
 import { isInterrupted } from "../../stacks/state/history.ts";
-import { type PreviousUpdate } from "../../stacks/state/read.ts";
+import type { PreviousUpdate } from "../../stacks/state/read.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import type { Message } from "../engine/results.ts";
 import { type ExportedState, exportState, type HistoryEntry, readHistory, stackOutputsOf } from "./pulumiState.ts";

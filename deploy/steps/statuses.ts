@@ -8,7 +8,7 @@ import { type AppliedSettingsByPath, restoreAppliedSettings } from "../../stacks
 import { parseAppliedOutput } from "../../stacks/state/formats.ts";
 import { interruptedDeploymentSettings } from "../../stacks/state/history.ts";
 import { unfinishedNodeSettings } from "../../stacks/state/interrupted.ts";
-import { type PreviousUpdate } from "../../stacks/state/read.ts";
+import type { PreviousUpdate } from "../../stacks/state/read.ts";
 import { requireStackFile } from "../engine/engine.ts";
 import { loadRunningStackSettings } from "../stackSettings.ts";
 import type { ProcedureStep, SettingChange } from "./procedure.ts";

@@ -57,8 +57,12 @@ export function findExpiringOverrides(
  */
 export function findEarlyChanges({ applied = {}, pending = [] }: PreviousUpdate, next: Settings): SettingsProblem[] {
   const [announced, values] = [new Set(pending.map((line) => line.trim())), flattenAppliedSettings(next)];
+  // Release 0.6.0 printed durations in milliseconds, as they are stored.
+  const wasAnnounced = (path: string): boolean =>
+    announced.has(formatSettingChange(path, applied, values)) ||
+    announced.has(`${path}: ${applied[path] ?? "none"} → ${values[path] ?? "none"}`);
   const early = Object.keys({ ...applied, ...values })
-    .filter((path) => applied[path] !== values[path] && announced.has(formatSettingChange(path, applied, values)))
+    .filter((path) => applied[path] !== values[path] && wasAnnounced(path))
     .map(parseSettingPath)
     .filter((path) => !isRestartOnly(path))
     .map((path) => formatSettingPath(path));

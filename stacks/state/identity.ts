@@ -19,7 +19,7 @@ import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from ".
 import { IDENTITY_RESOURCE_NAME, type RolloutRecord } from "./formats.ts";
 import { findChangedPools, formatRecordedPools, RECORDED_POOLS_KEY } from "./pools/recordedPools.ts";
 import { findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
-import { type PreviousUpdate } from "./read.ts";
+import type { PreviousUpdate } from "./read.ts";
 import type { UsedIdentities } from "./usedIdentities/format.ts";
 import { USED_IDENTITIES_KEY } from "./usedIdentities/stored.ts";
 

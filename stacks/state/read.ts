@@ -8,7 +8,7 @@ import { CLUSTER_ID_COMPONENT, clusterIdResourceName } from "../../components/br
 import type { CertManagerRelease } from "../../components/certificates/release.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
-import { type AppliedSettingsByPath } from "./appliedSettings.ts";
+import type { AppliedSettingsByPath } from "./appliedSettings.ts";
 import { type DeployedObjects, extractDeployedObjects } from "./deployedObjects.ts";
 import {
   assertSupportedPulumi,

@@ -34,7 +34,7 @@ import {
   type StoredFinishedUpdateRecord,
   type StoredRolloutRecord,
 } from "./formats.ts";
-import { type PreviousUpdate } from "./read.ts";
+import type { PreviousUpdate } from "./read.ts";
 import { podTemplateDigests } from "./restartPlan.ts";
 import { groupSettings } from "./settingGroups.ts";
 

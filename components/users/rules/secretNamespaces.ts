@@ -71,7 +71,7 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
       return [
         {
           path: userSettingPath(first.name, "namespaces"),
-          found: `all ${all.length} client namespaces, which is the case for ${everywhere.length} of the users`,
+          found: `all ${all.length} client namespaces${everywhere.length > 1 ? ` (${everywhere.length} users have all of them)` : ""}`,
           expected: "the namespaces of its applications",
           remedy: userNamespacesRemedy(settings, first.name) + override,
         },

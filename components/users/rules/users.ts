@@ -235,7 +235,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
                   path: userSettingPath(name, "roles", index),
                   found: `${role} without topics`,
                   expected: "topics or prefixes",
-                  remedy: "list the topics that the role applies to",
+                  remedy: "list the topics that the role applies to, or remove the role",
                 },
               ],
         ),

@@ -207,11 +207,13 @@ describe("a restart-only change outside the maintenance windows", () => {
       "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
       '  kafka.heap: "256m" → "288m"',
       "other settings that wait:",
+      "  kafka.retention: 604800000 → 86400000",
       '  kafka.storage.data: "10Gi" → "20Gi"',
     ];
-    const { waiting } = await held({ ...last, pending }, stack(HEAP, TOPIC, { kafka: { storage: { data: "20Gi" } } }));
+    const others = { kafka: { retention: "1d", storage: { data: "20Gi" } } };
+    const { waiting } = await held({ ...last, pending }, stack(HEAP, TOPIC, others));
     const warned = waiting.warnings.filter(({ rule }) => rule === "pending-change-deployed").map(({ path }) => path);
-    assert.deepEqual(warned, ["kafka.storage.data"]);
+    assert.deepEqual(warned.toSorted(), ["kafka.retention", "kafka.storage.data"]);
   });
 });
 

@@ -12,7 +12,7 @@ import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.t
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
 import { findManualChanges, type LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
 import { listStoppedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
-import { type PreviousUpdate } from "../../../../stacks/state/read.ts";
+import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
 import { poolA } from "../../../support/settings/poolChanges.ts";

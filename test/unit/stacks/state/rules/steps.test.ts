@@ -12,7 +12,7 @@ import {
   nextRolloutRecord,
   unfinishedNodeSettings,
 } from "../../../../../stacks/state/interrupted.ts";
-import { type PreviousUpdate } from "../../../../../stacks/state/read.ts";
+import type { PreviousUpdate } from "../../../../../stacks/state/read.ts";
 import { formatPodSetLines } from "../../../../../stacks/state/restartPlan.ts";
 import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
 import { loadTeamSettings, uncheckedSettings } from "../../../../support/settings/changes.ts";

@@ -9,7 +9,7 @@ import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSetti
 import { resolveProgress } from "../../../../../stacks/state/formats.ts";
 import { findClusterIdentity } from "../../../../../stacks/state/identity.ts";
 import { formatRecordedPools, RECORDED_POOLS_KEY } from "../../../../../stacks/state/pools/recordedPools.ts";
-import { type PreviousUpdate } from "../../../../../stacks/state/read.ts";
+import type { PreviousUpdate } from "../../../../../stacks/state/read.ts";
 import { assertSafeChange } from "../../../../../stacks/state/rules/check.ts";
 import { inspectCertificateSecrets } from "../../../../../stacks/state/usedIdentities/certificateSecrets.ts";
 import { NO_USED_IDENTITIES, recordDeployment } from "../../../../../stacks/state/usedIdentities/record.ts";
