@@ -19,7 +19,6 @@ import {
 } from "./engineCalls.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
-  type FinishedUpdateRecord,
   IDENTITY_RESOURCE_NAME,
   KUBERNETES_PROVIDER_NAME,
   PLATFORM_RESOURCE_TYPE,

@@ -153,7 +153,7 @@ describe("stack files", () => {
     it("are refused if the key is not indented under config:", () => {
       const [problem] = refusal(`${GOOD}kafka: { replicas: 5 }\n`);
       assert.equal(problem?.found, "kafka outside of config:");
-      assert.match(problem?.remedy ?? "", /^move them below the existing line config:/);
+      assert.match(problem.remedy, /^move them below the existing line config:/);
     });
 
     it("are refused with the cause if they were appended after the line that `pulumi stack init` adds", () => {
