@@ -1,16 +1,6 @@
 /** Tests `deploy preview --release` from release 12e4443, which has no such flag, with the command in docs/upgrading.md. */
 import assert from "node:assert/strict";
-import {
-  cpSync,
-  globSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
@@ -78,9 +68,10 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
     await runNpm({ cwd: ROOT }, "run", "pack");
     await runGit({ cwd: home }, "clone", "--no-hardlinks", "--no-checkout", ROOT, checkout);
     await runGit({ cwd: checkout }, "checkout", "--detach", RELEASED);
-    symlinkSync(join(ROOT, "node_modules"), join(checkout, "node_modules"));
+    // The release compiles only with the versions in its own lock file.
+    await runNpm({ cwd: checkout }, "ci", "--ignore-scripts");
     await runNpm({ cwd: checkout }, "pack", "--pack-destination", home);
-    rmSync(join(checkout, "node_modules"));
+    rmSync(join(checkout, "node_modules"), { recursive: true });
     // Scripts of Pulumi's packages would download plugins.
     process.env["npm_config_ignore_scripts"] = "true";
     await runNpm({ cwd: project }, "install", join(home, "kafka-platform-0.1.0.tgz"));
