@@ -239,7 +239,7 @@ endurance/assignedUser:
 endurance/authority:
   class: rotation
   folders: [components/certificates]
-  last: {passed: 2, seconds: 436, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 2, seconds: 665, date: 2027-01-10, commit: 5ccdf316}
 endurance/backup:
   class: rotation
   folders: [components/backup, cli/backup]
@@ -247,19 +247,19 @@ endurance/backup:
 endurance/balance:
   class: rotation
   folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts, kafka/admin]
-  last: {passed: 5, seconds: 240, date: 2027-01-01, commit: d0a26056}
+  last: {passed: 5, seconds: 217, date: 2027-01-10, commit: 5ccdf316}
 endurance/broughtBack:
   class: rotation
   folders: [stacks/ownership, stacks/state]
-  last: {passed: 1, seconds: 143, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 1, seconds: 148, date: 2027-01-10, commit: 5ccdf316}
 endurance/certificateRefusals:
   class: rotation
   folders: [components/clientCertificates, kafka/security]
-  last: {passed: 22, seconds: 377, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 22, seconds: 426, date: 2027-01-10, commit: 5ccdf316}
 endurance/certificateUsers:
   class: rotation
   folders: [components/clientCertificates, components/users]
-  last: {passed: 10, seconds: 137, date: 2027-01-01, commit: cda4fe10}
+  last: {passed: 10, seconds: 147, date: 2027-01-10, commit: 5ccdf316}
 endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, cli/disasterRecovery]
@@ -287,11 +287,11 @@ endurance/changeOverZooKeeper:
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
-  last: {passed: 3, seconds: 324, date: 2027-01-01, commit: d0a26056}
+  last: {passed: 3, seconds: 319, date: 2027-01-10, commit: 5ccdf316}
 endurance/clientCertificates:
   class: rotation
   folders: [components/clientCertificates]
-  last: {passed: 7, seconds: 131, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 7, seconds: 154, date: 2027-01-10, commit: 5ccdf316}
 endurance/closedWindow:
   class: rotation
   folders: [components/maintenance, components/rollout/job/restart/window.ts, stacks/maintenance]
@@ -323,7 +323,7 @@ endurance/connectorRestarts:
 endurance/cutOff:
   class: rotation
   folders: [components/brokers/job]
-  last: {passed: 2, seconds: 204, date: 2027-01-01, commit: b192295a}
+  last: {passed: 2, seconds: 207, date: 2027-01-10, commit: 5ccdf316}
 endurance/dataLoss:
   class: rotation
   folders: [stacks/approvals, components/topics, deploy/plan]
@@ -331,7 +331,7 @@ endurance/dataLoss:
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
-  last: {passed: 8, seconds: 269, date: 2027-01-01, commit: "916c93e9"}
+  last: {passed: 8, seconds: 300, date: 2027-01-10, commit: 5ccdf316}
 endurance/demanding:
   class: release
   folders: [components/repair, components/shared/runtime/lease.ts, test/support/demanding]
@@ -343,7 +343,7 @@ endurance/deployService:
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
-  last: {passed: 6, seconds: 153, date: 2027-01-01, commit: 14f2973d}
+  last: {passed: 6, seconds: 129, date: 2027-01-10, commit: 5ccdf316}
 endurance/diskGuardHungBroker:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -351,18 +351,18 @@ endurance/diskGuardHungBroker:
 endurance/diskGuardRelease:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
-  last: {passed: 10, seconds: 327, date: 2027-01-01, commit: 99db4a97}
+  last: {passed: 10, seconds: 338, date: 2027-01-10, commit: 5ccdf316}
 endurance/dnsCache:
   class: rotation
   folders: [components/brokers/job, components/rollout/job/settle, components/rollout/job/restart]
-  last: {passed: 4, seconds: 616, date: 2027-01-01, commit: b192295a}
+  last: {passed: 4, seconds: 637, date: 2027-01-10, commit: 5ccdf316}
 endurance/emergencyResize:
   class: release
   last: {passed: 1, seconds: 55, date: 2027-01-04, commit: 8f8f5119}
 endurance/emptyVoter:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 253, date: 2027-01-01, commit: b192295a}
+  last: {passed: 2, seconds: 266, date: 2027-01-10, commit: 5ccdf316}
 endurance/ensembleGrowth:
   class: release
   last: {passed: 1, seconds: 308, date: 2027-01-02, commit: "5072b005"}
@@ -389,11 +389,11 @@ endurance/fullShutdown:
 endurance/gateway:
   class: rotation
   folders: [components/externalAccess]
-  last: {passed: 8, seconds: 348, date: 2027-01-01, commit: "8f6333c0"}
+  last: {passed: 8, seconds: 338, date: 2027-01-10, commit: 5ccdf316}
 endurance/growth:
   class: rotation
   folders: [components/rollout, stacks/state/rules]
-  last: {passed: 1, seconds: 174, date: 2027-01-01, commit: b192295a}
+  last: {passed: 1, seconds: 182, date: 2027-01-10, commit: 5ccdf316}
 endurance/hostCommands:
   class: rotation
   folders: [local/cluster]
@@ -430,15 +430,15 @@ endurance/laggingReplica:
 endurance/languages:
   class: rotation
   folders: [provider, examples]
-  last: {passed: 19, seconds: 265, date: 2027-01-01, commit: "d07564f0"}
+  last: {passed: 19, seconds: 426, date: 2027-01-10, commit: 5ccdf316}
 endurance/listenerSecret:
   class: rotation
   folders: [components/brokers/listenerSecrets.ts, components/brokers/job, components/rollout/job/restart]
-  last: {passed: 8, seconds: 160, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 8, seconds: 169, date: 2027-01-10, commit: 5ccdf316}
 endurance/llmAnalyticsHub:
   class: rotation
   folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
-  last: {passed: 9, seconds: 393, date: 2027-01-01, commit: b192295a}
+  last: {passed: 9, seconds: 448, date: 2027-01-10, commit: 5ccdf316}
 endurance/lockedOut:
   class: rotation
   folders: [components/users]
@@ -450,11 +450,11 @@ endurance/logLevels:
 endurance/lateTopics:
   class: rotation
   folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign, kafka/admin]
-  last: {passed: 3, seconds: 426, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 3, seconds: 354, date: 2027-01-10, commit: 5ccdf316}
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 285, date: 2027-01-01, commit: "ca2fc7e9"}
+  last: {passed: 2, seconds: 299, date: 2027-01-10, commit: 5ccdf316}
 endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
@@ -481,14 +481,14 @@ endurance/monitoring:
 endurance/networkChecks:
   class: rotation
   folders: [components/networkPolicies, components/verify]
-  last: {passed: 3, seconds: 204, date: 2027-01-01, commit: 6ac12ba0}
+  last: {passed: 3, seconds: 182, date: 2027-01-10, commit: 5ccdf316}
 endurance/newestPulumi:
   class: release
   last: {passed: 203, seconds: 1292, date: 2027-01-04, commit: e40de569}
 endurance/nextRelease:
   class: rotation
   folders: [cli/release]
-  last: {passed: 3, seconds: 206, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 0, failed: 1, seconds: 66, date: 2027-01-10, commit: 5ccdf316}
 endurance/nextSteps:
   class: rotation
   folders: [deploy/steps]
