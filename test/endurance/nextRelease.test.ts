@@ -122,7 +122,10 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
       checkout,
       `git+file://${ROOT}#${await runGit({ cwd: ROOT }, "rev-parse", "HEAD")}`,
     );
-    assert.deepEqual(planOf(checkoutPreview), planOf(projectPreview));
+    // The project keeps its versions of the peer dependencies, whereas the checkout gets those of the lock file.
+    const withoutProviders = (preview: OperationResult) =>
+      planOf({ ...preview, steps: preview.steps.filter(({ type }) => !type.startsWith("pulumi:providers:")) });
+    assert.deepEqual(withoutProviders(checkoutPreview), withoutProviders(projectPreview));
   });
 
   it("agrees with the preview after the update, so that its fingerprint approves the deployment", async () => {
