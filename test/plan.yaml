@@ -488,7 +488,7 @@ endurance/newestPulumi:
 endurance/nextRelease:
   class: rotation
   folders: [cli/release]
-  last: {passed: 0, failed: 1, seconds: 66, date: 2027-01-10, commit: 5ccdf316}
+  last: {passed: 3, seconds: 371, date: 2027-01-10, commit: e1d152d8}
 endurance/nextSteps:
   class: rotation
   folders: [deploy/steps]
