@@ -212,11 +212,11 @@ cluster/zookeeper/:
 endurance/additionalListeners:
   class: rotation
   folders: [components/externalAccess, kafka/additionalListeners.ts, kafka/listeners.ts]
-  last: {passed: 4, seconds: 179, date: 2027-01-02, commit: "ee350b3e"}
+  last: {passed: 4, seconds: 228, date: 2027-01-10, commit: 03f485fe}
 endurance/additions:
   class: rotation
   folders: [components/additions]
-  last: {passed: 6, seconds: 74, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 6, seconds: 87, date: 2027-01-10, commit: 03f485fe}
 endurance/affected:
   class: rotation
   folders: [deploy/affected]
@@ -227,11 +227,11 @@ endurance/alerts:
 endurance/anonymousListener:
   class: rotation
   folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
-  last: {passed: 9, seconds: 239, date: 2027-01-02, commit: "403812b6"}
+  last: {passed: 9, seconds: 245, date: 2027-01-10, commit: 03f485fe}
 endurance/archive:
   class: rotation
   folders: [components/backup/job/archive, cli/backup]
-  last: {passed: 2, seconds: 83, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 2, seconds: 172, date: 2027-01-10, commit: 03f485fe}
 endurance/assignedUser:
   class: rotation
   folders: [components/shared/pod.ts]
@@ -492,7 +492,7 @@ endurance/nextRelease:
 endurance/nextSteps:
   class: rotation
   folders: [deploy/steps]
-  last: {passed: 1, seconds: 472, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 1, seconds: 507, date: 2027-01-10, commit: 03f485fe}
 endurance/oldestPulumi:
   class: release
   last: {passed: 203, seconds: 1563, date: 2027-01-04, commit: e40de569}
@@ -546,7 +546,7 @@ endurance/prometheus:
 endurance/publicCertificate:
   class: rotation
   folders: [components/certificates, components/externalAccess]
-  last: {passed: 5, seconds: 282, date: 2027-01-01, commit: b192295a}
+  last: {passed: 5, seconds: 263, date: 2027-01-10, commit: 03f485fe}
 endurance/quorum:
   class: release
   last: {passed: 8, seconds: 1109, date: 2027-01-01, commit: acd08f9b}
@@ -573,11 +573,11 @@ endurance/rendered:
 endurance/renderedEnsembleTls:
   class: rotation
   folders: [components/zookeeper]
-  last: {passed: 8, seconds: 125, date: 2027-01-01, commit: b192295a}
+  last: {passed: 8, seconds: 159, date: 2027-01-10, commit: 03f485fe}
 endurance/renderedGrowth:
   class: rotation
   folders: [components/brokers/config]
-  last: {passed: 1, seconds: 80, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 1, seconds: 50, date: 2027-01-10, commit: 03f485fe}
 endurance/renderedLogLevels:
   class: rotation
   folders: [kafka/logLevels.ts]
@@ -609,11 +609,11 @@ endurance/restartOrder:
 endurance/restoreObjects:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
-  last: {passed: 8, seconds: 418, date: 2027-01-01, commit: "ca2fc7e9"}
+  last: {passed: 6, failed: 2, seconds: 463, date: 2027-01-10, commit: 03f485fe}
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
-  last: {passed: 4, seconds: 314, date: 2027-01-01, commit: "2923dbd2"}
+  last: {passed: 4, seconds: 337, date: 2027-01-10, commit: 03f485fe}
 endurance/rollback:
   class: rotation
   folders: [components/rollout/job/rollback, stacks/state/rollback]
@@ -670,11 +670,11 @@ endurance/upgradeToNewest:
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
-  last: {passed: 2, seconds: 205, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 2, seconds: 197, date: 2027-01-10, commit: 03f485fe}
 endurance/voterMissing:
   class: rotation
   folders: [components/brokers/start, components/rollout/job/settle]
-  last: {passed: 1, seconds: 90, date: 2027-01-01, commit: b192295a}
+  last: {passed: 1, seconds: 86, date: 2027-01-10, commit: 03f485fe}
 endurance/wayBack:
   class: rotation
   folders: [components/rollout/job/preflight, components/rollout/job/restart]
