@@ -89,7 +89,9 @@ export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_
     if ([401, 403].includes(code) && Date.now() - unreachableAt < STARTUP_MS)
       throw new TransientError(`the API server answered ${code} shortly after it was unreachable`);
     try {
-      return { code, body: JSON.parse(text) as ApiServerResponse<T>["body"] };
+      const parsed = JSON.parse(text) as ApiServerResponse<T>["body"] & { readonly items?: unknown };
+      // In a metadata-only response, the items of an empty list are null.
+      return { code, body: ref.metadataOnly === true && parsed.items === null ? { ...parsed, items: [] } : parsed };
     } catch {
       throw new TransientError(`the API server answered ${code} without JSON`);
     }

@@ -67,9 +67,8 @@ export function createTeamObjectsClient({ send, watch }: ApiServerClient, platfo
     }),
     list: async (namespace) => {
       const place = { api, plural: "configmaps", namespace, query: { labelSelector }, metadataOnly: true };
-      // In a metadata-only response, an empty list is returned as null.
-      const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] | null }>("GET", place);
-      return (responseBodyOrThrow(response, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);
+      const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] }>("GET", place);
+      return responseBodyOrThrow(response, `requests in ${namespace}`).items.map(({ metadata }) => metadata);
     },
     // A field selector is used instead of a GET by name, so that the `list` permission is enough.
     request: async (namespace, name) => {

@@ -36,6 +36,12 @@ describe("the agent's Kubernetes API client", () => {
   });
   const own = () => createInClusterApiClient(api.env, api.access);
 
+  it("returns no items for an empty list of metadata, which the API server sends as null", async () => {
+    answer = { status: 200, body: { kind: "PartialObjectMetadataList", items: null } };
+    const { body } = await own().send<{ items: unknown }>("GET", { api: "api/v1", plural: "pods", metadataOnly: true });
+    assert.deepEqual(body.items, []);
+  });
+
   it("sends the pod's current token, and addresses objects in the pod's namespace", async () => {
     const { send } = own();
     await send("GET", CLAIM);
