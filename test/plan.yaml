@@ -235,7 +235,7 @@ endurance/archive:
 endurance/assignedUser:
   class: rotation
   folders: [components/shared/pod.ts]
-  last: {passed: 2, seconds: 80, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 2, seconds: 101, date: 2027-01-10, commit: 287f1a68}
 endurance/authority:
   class: rotation
   folders: [components/certificates]
@@ -243,7 +243,7 @@ endurance/authority:
 endurance/backup:
   class: rotation
   folders: [components/backup, cli/backup]
-  last: {passed: 4, seconds: 242, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 4, seconds: 233, date: 2027-01-10, commit: 287f1a68}
 endurance/balance:
   class: rotation
   folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts, kafka/admin]
@@ -267,15 +267,15 @@ endurance/changeOver:
 endurance/changeOverDeletedAcls:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 138, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 1, seconds: 107, date: 2027-01-10, commit: 287f1a68}
 endurance/changeOverNoAuthorizer:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 113, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 1, seconds: 101, date: 2027-01-10, commit: 287f1a68}
 endurance/changeOverReleased:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 91, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 1, seconds: 105, date: 2027-01-10, commit: 287f1a68}
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
@@ -283,7 +283,7 @@ endurance/changeOverRoles:
 endurance/changeOverZooKeeper:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 1, seconds: 104, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 1, seconds: 85, date: 2027-01-10, commit: 287f1a68}
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
@@ -299,7 +299,7 @@ endurance/closedWindow:
 endurance/commandLine:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands, cli/init]
-  last: {passed: 4, seconds: 174, date: 2027-01-02, commit: "166bccd8"}
+  last: {passed: 4, seconds: 208, date: 2027-01-10, commit: 287f1a68}
 endurance/connect:
   class: rotation
   folders: [components/connect]
@@ -327,7 +327,7 @@ endurance/cutOff:
 endurance/dataLoss:
   class: rotation
   folders: [stacks/approvals, components/topics, deploy/plan]
-  last: {passed: 4, seconds: 354, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 4, seconds: 224, date: 2027-01-10, commit: 287f1a68}
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/steps, components/rollout/job/restart]
@@ -339,7 +339,7 @@ endurance/demanding:
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine, deploy/plan]
-  last: {passed: 13, seconds: 616, date: 2027-01-03, commit: 20002ce7, modified: true}
+  last: {passed: 13, seconds: 519, date: 2027-01-10, commit: 287f1a68}
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/admin/guardQuotas.ts, kafka/admin/quotaRequests.ts]
@@ -373,7 +373,7 @@ endurance/failingBroker:
 endurance/firstStack:
   class: rotation
   folders: [stacks/platform.ts, cli/start, cli/init]
-  last: {passed: 6, seconds: 161, date: 2027-01-02, commit: "166bccd8"}
+  last: {passed: 6, seconds: 185, date: 2027-01-10, commit: 287f1a68}
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
@@ -385,7 +385,7 @@ endurance/fullDisk:
 endurance/fullShutdown:
   class: rotation
   folders: [components/brokers/job]
-  last: {passed: 2, seconds: 83, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 2, seconds: 95, date: 2027-01-10, commit: 287f1a68}
 endurance/gateway:
   class: rotation
   folders: [components/externalAccess]
@@ -411,15 +411,15 @@ endurance/jsonLogLayouts:
 endurance/jsonLogs:
   class: rotation
   folders: [components/shared/logs, components/logging, deploy/cluster/logs]
-  last: {passed: 4, seconds: 194, date: 2027-01-02, commit: "403812b6"}
+  last: {passed: 4, seconds: 214, date: 2027-01-10, commit: 287f1a68}
 endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
-  last: {passed: 8, seconds: 149, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 8, seconds: 182, date: 2027-01-10, commit: 287f1a68}
 endurance/killedDrain:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine, components/rollout/job/preflight]
-  last: {passed: 1, seconds: 246, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 1, seconds: 327, date: 2027-01-10, commit: 287f1a68}
 endurance/killedRestart:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine]
@@ -446,7 +446,7 @@ endurance/lockedOut:
 endurance/logLevels:
   class: rotation
   folders: [kafka/logLevels.ts, components/brokers/job]
-  last: {passed: 5, seconds: 151, date: 2027-01-02, commit: "4f81d84f"}
+  last: {passed: 5, seconds: 189, date: 2027-01-10, commit: 287f1a68}
 endurance/lateTopics:
   class: rotation
   folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign, kafka/admin]
@@ -466,7 +466,7 @@ endurance/maintenanceWindow:
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
-  last: {passed: 2, seconds: 88, date: 2027-01-02, commit: "d47ee0c3"}
+  last: {passed: 2, seconds: 127, date: 2027-01-10, commit: 287f1a68}
 endurance/migration:
   class: release
   last: {passed: 10, seconds: 3340, date: 2026-12-31, commit: 1a194681}
@@ -477,7 +477,7 @@ endurance/mirrorMaker:
 endurance/monitoring:
   class: rotation
   folders: [components/monitoring, components/brokers/metricsObjects.ts]
-  last: {passed: 6, seconds: 142, date: 2027-01-02, commit: "ee350b3e"}
+  last: {passed: 6, seconds: 211, date: 2027-01-10, commit: 287f1a68}
 endurance/networkChecks:
   class: rotation
   folders: [components/networkPolicies, components/verify]
@@ -510,7 +510,7 @@ endurance/ownProgram:
 endurance/passwords:
   class: rotation
   folders: [components/users]
-  last: {passed: 4, seconds: 393, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 4, seconds: 397, date: 2027-01-10, commit: 287f1a68}
 endurance/pendingBroker:
   class: rotation
   folders: [components/rollout/job/restart, components/rollout/job/preflight, components/rollout/job/settle, components/verify, stacks/state/podWork.ts]
@@ -538,11 +538,11 @@ endurance/poolZones:
 endurance/presets:
   class: rotation
   folders: [stacks/presets]
-  last: {passed: 9, seconds: 469, date: 2027-01-02, commit: "92b7241d"}
+  last: {passed: 9, seconds: 501, date: 2027-01-10, commit: 287f1a68}
 endurance/prometheus:
   class: rotation
   folders: [components/monitoring]
-  last: {passed: 3, seconds: 195, date: 2027-01-02, commit: "3113dc30"}
+  last: {passed: 3, seconds: 531, date: 2027-01-10, commit: 287f1a68}
 endurance/publicCertificate:
   class: rotation
   folders: [components/certificates, components/externalAccess]
@@ -561,7 +561,7 @@ endurance/releasedBrokers:
 endurance/releasedCommands:
   class: rotation
   folders: [cli/main.ts, cli/definitions, cli/parser, cli/commands]
-  last: {passed: 10, seconds: 187, date: 2027-01-02, commit: "ee350b3e"}
+  last: {passed: 10, seconds: 287, date: 2027-01-10, commit: 287f1a68}
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
@@ -609,7 +609,7 @@ endurance/restartOrder:
 endurance/restoreObjects:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
-  last: {passed: 6, failed: 2, seconds: 463, date: 2027-01-10, commit: 03f485fe}
+  last: {passed: 8, seconds: 546, date: 2027-01-10, commit: 287f1a68}
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
@@ -621,7 +621,7 @@ endurance/rollback:
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
-  last: {passed: 13, seconds: 393, date: 2027-01-02, commit: "92b7241d"}
+  last: {passed: 13, seconds: 521, date: 2027-01-10, commit: 287f1a68}
 endurance/safeStops:
   class: rotation
   folders: [components/brokers/job, components/rollout]
@@ -629,7 +629,7 @@ endurance/safeStops:
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner, kafka/admin]
-  last: {passed: 5, seconds: 462, date: 2027-01-02, commit: "5072b005"}
+  last: {passed: 5, seconds: 444, date: 2027-01-10, commit: 287f1a68}
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
@@ -682,7 +682,7 @@ endurance/wayBack:
 endurance/wholePlatform:
   class: rotation
   folders: [components/connect, components/schemaRegistry, components/clients]
-  last: {passed: 8, seconds: 210, date: 2027-01-02, commit: "42c3729f"}
+  last: {passed: 8, seconds: 264, date: 2027-01-10, commit: 287f1a68}
 engine/accounts:
   class: rotation
   folders: [components]
