@@ -67,8 +67,9 @@ export function createTeamObjectsClient({ send, watch }: ApiServerClient, platfo
     }),
     list: async (namespace) => {
       const place = { api, plural: "configmaps", namespace, query: { labelSelector }, metadataOnly: true };
-      const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] }>("GET", place);
-      return responseBodyOrThrow(response, `requests in ${namespace}`).items.map(({ metadata }) => metadata);
+      // This function is released, so a caller's own client may pass on the null items of an empty metadata list.
+      const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] | null }>("GET", place);
+      return (responseBodyOrThrow(response, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);
     },
     // A field selector is used instead of a GET by name, so that the `list` permission is enough.
     request: async (namespace, name) => {

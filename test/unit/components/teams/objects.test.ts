@@ -4,11 +4,11 @@ import type { ApiObjectRef, ApiServerResponse } from "../../../../components/sha
 import { createTeamObjectsClient } from "../../../../components/teams/job/objects.ts";
 
 describe("requests in a namespace", () => {
-  it("are listed without their contents", async () => {
+  it("are listed as empty if the API server returns null for the items", async () => {
     const asked: ApiObjectRef[] = [];
     const send = <T>(_: string, place: ApiObjectRef): Promise<ApiServerResponse<T>> => {
       asked.push(place);
-      const answer: unknown = { code: 200, body: { items: [] } };
+      const answer: unknown = { code: 200, body: { items: null } };
       return Promise.resolve(answer as ApiServerResponse<T>);
     };
     assert.deepEqual(await createTeamObjectsClient({ namespace: "kafka", send }, "kafka").list("shop"), []);
